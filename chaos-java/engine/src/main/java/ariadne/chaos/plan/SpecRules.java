@@ -120,11 +120,10 @@ public final class SpecRules {
     if (!test.schedule().isEmpty()) {
       FaultSchedule schedule = test.readSchedule();
       schedule.faults().forEach(fault -> folder.requireProgram(fault.program()));
+      List<String> nodes = LabSettings.nodeNames(test.nodes());
       schedule.faults().stream()
           .filter(fault -> fault.kind() == FaultKind.MAINTAIN)
-          .map(
-              fault ->
-                  (LifecycleFault) fault.resolve(LabSettings.nodeNames(test.nodes()), List.of()))
+          .map(fault -> (LifecycleFault) fault.resolve(nodes, List.of()))
           .forEach(fault -> folder.requireTask(fault.task()));
       asksWhoLeads = schedule.asksWhoLeads();
     }

@@ -243,13 +243,9 @@ public record TestSpec(
 
   /** The same without these kinds of drawn faults. */
   public TestSpec without(Collection<FaultKind> kinds) {
-    List<String> rest =
-        nemeses.stream()
-            .filter(
-                nemesis ->
-                    NemesisChoice.parse(nemesis).stream()
-                        .noneMatch(choice -> kinds.contains(choice.kind())))
-            .toList();
+    List<String> rest = new ArrayList<>(nemeses);
+    rest.removeIf(
+        it -> NemesisChoice.parse(it).stream().map(NemesisChoice::kind).anyMatch(kinds::contains));
     return with(it -> it.nemeses = rest);
   }
 
@@ -310,20 +306,11 @@ public record TestSpec(
         isClassic ? FailoverDefaults.rate(target) : program().defaultRate(DEFAULT_RATE);
     int usualClients =
         isClassic ? FailoverDefaults.concurrency(target, nodes) : DEFAULT_CONCURRENCY;
-    addIf(
-        nodes != DEFAULT_NODES
-            || pace == FaultPace.FAILOVER
-            || tempo.isScaled()
-            || overridden.contains("nodes")
-            || hosts.isRemote(),
-        words,
-        "--nodes",
-        nodes);
-    addIf(
-        rate != usualRate || namesLoad,
-        words,
-        "--rate",
-        rate == (long) rate ? "" + (long) rate : rate);
+    boolean namesNodes =
+        pace == FaultPace.FAILOVER || tempo.isScaled() || overridden.contains("nodes");
+    addIf(nodes != DEFAULT_NODES || namesNodes || hosts.isRemote(), words, "--nodes", nodes);
+    Object shownRate = rate == (long) rate ? "" + (long) rate : rate;
+    addIf(rate != usualRate || namesLoad, words, "--rate", shownRate);
     addIf(concurrency != usualClients || namesLoad, words, "--concurrency", concurrency);
     boolean isUsual =
         startSeconds == DEFAULT_START_SECONDS && !overridden.contains("start-seconds");
@@ -331,16 +318,11 @@ public record TestSpec(
     addIf(isStored || pace != defaultPace(), words, "--pace", pace.label());
     FaultTiming timing = faultTiming();
     FaultTiming usual = FaultTiming.ofActive(timing.activeMinMillis(), timing.activeMaxMillis());
-    addIf(
-        !usual.equals(program().timing()) && tempo.timing().isPresent(),
-        words,
-        "--fault-seconds",
-        timing.activeMinMillis() / 1000 + "-" + timing.activeMaxMillis() / 1000);
-    addIf(
-        hasOwnInterval(),
-        words,
-        "--fault-interval",
-        timing.waitMinMillis() / 1000 + "-" + timing.waitMaxMillis() / 1000);
+    String active = timing.activeMinMillis() / 1000 + "-" + timing.activeMaxMillis() / 1000;
+    boolean namesSeconds = !usual.equals(program().timing()) && tempo.timing().isPresent();
+    addIf(namesSeconds, words, "--fault-seconds", active);
+    String interval = timing.waitMinMillis() / 1000 + "-" + timing.waitMaxMillis() / 1000;
+    addIf(hasOwnInterval(), words, "--fault-interval", interval);
     return words;
   }
 

@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
  * The errors that the clients of a test got. Errors that differ only in numbers count as one.
@@ -18,8 +17,19 @@ import java.util.stream.Collectors;
 record ClientErrors(OperationCounts.Count operations, List<CountedError> errors) {
   private static final int MAX_SHOWN = 2;
   private static final int MAX_CHARS = 1_000;
+  private static final String NUMBER = "[\\da-f-]{16,}|\\d+";
 
-  record CountedError(String example, long exampleCount, long count) {}
+  record CountedError(String example, long exampleCount, long count) {
+    private CountedError plus(CountedError similar) {
+      return new CountedError(example, exampleCount, count + similar.count);
+    }
+
+    private String line() {
+      String same = " (" + ReportFormatter.count(exampleCount) + " with this text)";
+      String line = ReportFormatter.count(count) + " like \"" + quoted(example) + "\"";
+      return exampleCount == count ? line : line + same;
+    }
+  }
 
   static ClientErrors of(List<Op> ops, OperationCounts.Count operations) {
     Map<String, Long> exact = new HashMap<>();
@@ -28,17 +38,11 @@ record ClientErrors(OperationCounts.Count operations, List<CountedError> errors)
         .forEach(op -> exact.merge(op.error().toString(), 1L, Long::sum));
     Comparator<CountedError> order =
         Comparator.comparing(CountedError::count).reversed().thenComparing(CountedError::example);
-    Map<String, CountedError> similar =
-        exact.entrySet().stream()
-            .map(it -> new CountedError(it.getKey(), it.getValue(), it.getValue()))
-            .sorted(order)
-            .collect(
-                Collectors.toMap(
-                    it -> it.example.replaceAll("[\\da-f-]{16,}|\\d+", "#"),
-                    it -> it,
-                    (first, next) ->
-                        new CountedError(
-                            first.example, first.exampleCount, first.count + next.count)));
+    Map<String, CountedError> similar = new HashMap<>();
+    exact.entrySet().stream()
+        .map(it -> new CountedError(it.getKey(), it.getValue(), it.getValue()))
+        .sorted(order)
+        .forEach(it -> similar.merge(it.example.replaceAll(NUMBER, "#"), it, CountedError::plus));
     return new ClientErrors(operations, similar.values().stream().sorted(order).toList());
   }
 
@@ -49,18 +53,7 @@ record ClientErrors(OperationCounts.Count operations, List<CountedError> errors)
 
   /** The most frequent errors with their counts. */
   List<String> lines() {
-    return errors.stream()
-        .limit(MAX_SHOWN)
-        .map(
-            it ->
-                ReportFormatter.count(it.count)
-                    + " like \""
-                    + quoted(it.example)
-                    + "\""
-                    + (it.exampleCount == it.count
-                        ? ""
-                        : " (" + ReportFormatter.count(it.exampleCount) + " with this text)"))
-        .toList();
+    return errors.stream().limit(MAX_SHOWN).map(CountedError::line).toList();
   }
 
   /** The whole text of an error, unless it would fill the screen. */

@@ -68,20 +68,21 @@ public record FailureLead(
   public static Optional<FailureLead> of(JudgedTest test) {
     return test.decisive()
         .filter(TestFinding::failsTest)
-        .flatMap(
-            finding ->
-                switch (finding.basis()) {
-                  case HistoryBasis history ->
-                      test.counterexample()
-                          .flatMap(found -> ofHistory(test, finding, found))
-                          .map(it -> test.recorded().stoppedEarly() ? it.ofStoppedTest(test) : it);
-                  case ExitBasis exit when exit.run().end() != NodeRun.RunEnd.RESTARTED_BY_OTHERS ->
-                      Optional.of(ofExit(test, finding, exit.run()));
-                  case ProbeBasis probe -> Optional.of(ofRecovery(test, finding, probe));
-                  default -> Optional.<FailureLead>empty();
-                })
-        .map(lead -> lead.withRoles(test.plan().contract().roles(List.of())))
-        .map(lead -> lead.withLateMessage(test));
+        .flatMap(finding -> ofFinding(test, finding))
+        .map(lead -> lead.withRoles(test.plan().contract().roles(List.of())).withLateMessage(test));
+  }
+
+  private static Optional<FailureLead> ofFinding(JudgedTest test, TestFinding finding) {
+    return switch (finding.basis()) {
+      case HistoryBasis history ->
+          test.counterexample()
+              .flatMap(found -> ofHistory(test, finding, found))
+              .map(it -> test.recorded().stoppedEarly() ? it.ofStoppedTest(test) : it);
+      case ExitBasis exit when exit.run().end() != NodeRun.RunEnd.RESTARTED_BY_OTHERS ->
+          Optional.of(ofExit(test, finding, exit.run()));
+      case ProbeBasis probe -> Optional.of(ofRecovery(test, finding, probe));
+      default -> Optional.empty();
+    };
   }
 
   /**
@@ -89,31 +90,26 @@ public record FailureLead(
    */
   private FailureLead withLateMessage(JudgedTest test) {
     Optional<Incident> incident = test.incidents().first(test.decisive().orElseThrow());
-    Optional<FaultMention> late =
-        test.recorded().links().lateMessages().stream()
-            .filter(LateMessage::isAccepted)
-            .filter(
-                it -> incident.filter(found -> found.mayFollow(it.deliveredNanos())).isPresent())
-            .max(Comparator.comparingLong(LateMessage::deliveredNanos))
-            .map(it -> faultText(test).late(it));
-    return new FailureLead(
-        anomaly,
-        nodes,
-        observation,
-        Stream.concat(mentions.stream(), late.stream()).toList(),
-        sequel);
+    return test.recorded().links().lateMessages().stream()
+        .filter(LateMessage::isAccepted)
+        .filter(it -> incident.isPresent() && incident.get().mayFollow(it.deliveredNanos()))
+        .max(Comparator.comparingLong(LateMessage::deliveredNanos))
+        .map(it -> plus(Stream.of(faultText(test).late(it))))
+        .orElse(this);
+  }
+
+  private FailureLead plus(Stream<FaultMention> added) {
+    List<FaultMention> all = Stream.concat(mentions.stream(), added).toList();
+    return new FailureLead(anomaly, nodes, observation, all, sequel);
   }
 
   private FailureLead withRoles(NodeRoles roles) {
     String subject = ReportFormatter.listed(nodes);
-    return observation.startsWith(subject)
-        ? new FailureLead(
-            anomaly,
-            nodes,
-            subject + roles.remark(nodes) + observation.substring(subject.length()),
-            mentions,
-            sequel)
-        : this;
+    if (!observation.startsWith(subject)) {
+      return this;
+    }
+    String remarked = subject + roles.remark(nodes) + observation.substring(subject.length());
+    return new FailureLead(anomaly, nodes, remarked, mentions, sequel);
   }
 
   /**
@@ -143,11 +139,9 @@ public record FailureLead(
   /** Adds the faults on the node whose earlier answer the wrong response contradicts. */
   private FailureLead withEarlier(Call earlier, Call wrong, NodeFaultText text) {
     boolean isSameNode = node(earlier).equals(node(wrong));
-    Stream<FaultMention> added =
+    return plus(
         ofEarlier(earlier, wrong, text).stream()
-            .filter(it -> !(isSameNode && namedFaults().containsAll(it.faults())));
-    return new FailureLead(
-        anomaly, nodes, observation, Stream.concat(mentions.stream(), added).toList(), sequel);
+            .filter(it -> !(isSameNode && namedFaults().containsAll(it.faults()))));
   }
 
   private static List<FaultMention> ofEarlier(Call earlier, Call wrong, NodeFaultText text) {
@@ -225,18 +219,16 @@ public record FailureLead(
 
   private static FailureLead ofRecovery(JudgedTest test, TestFinding finding, ProbeBasis probe) {
     NodeFailure first = probe.failure();
+    String predicate = predicate(first);
     RecoveryEvidence recovery = test.evidence().recovery();
     boolean isCured = finding.type() == FindingType.NEEDS_RESTART;
+    List<NodeFailure> failures = (isCured ? recovery.afterFaults() : recovery.last()).failures();
     List<String> nodes =
-        (isCured ? recovery.afterFaults() : recovery.last())
-            .failures().stream()
-                .filter(
-                    it ->
-                        finding.nodes().contains(it.node())
-                            && predicate(it).equals(predicate(first)))
-                .map(NodeFailure::node)
-                .sorted()
-                .toList();
+        failures.stream()
+            .filter(it -> finding.nodes().contains(it.node()) && predicate(it).equals(predicate))
+            .map(NodeFailure::node)
+            .sorted()
+            .toList();
     Optional<Long> since =
         Optional.of(first.onsetNanos())
             .filter(it -> it < Long.MAX_VALUE)
@@ -244,10 +236,7 @@ public record FailureLead(
     return new FailureLead(
         test.text().name(finding),
         nodes,
-        ReportFormatter.listed(nodes)
-            + " "
-            + predicate(first)
-            + (isCured ? ", until a restart." : "."),
+        ReportFormatter.listed(nodes) + " " + predicate + (isCured ? ", until a restart." : "."),
         faultText(test).beforeFailure(nodes, since, finding.fault()));
   }
 
@@ -271,20 +260,19 @@ public record FailureLead(
           test.recorded().faults(),
           test.recorded().cutLinks());
     }
-    List<Call> write = List.of(lost.get());
-    long acknowledged = lost.get().returnedNanos();
+    Call write = lost.get();
+    long acknowledged = write.returnedNanos();
     // A fault that began after the loss was visible, or long after the writes, is a coincidence.
     long until =
         test.incidents()
             .first(finding)
             .map(it -> Math.min(it.revealedNanos(), it.onset().endNanos() + IMMEDIATE_NANOS))
             .orElse(acknowledged + IMMEDIATE_NANOS);
-    TimeSpan window = new TimeSpan(lost.get().invokedNanos(), Math.max(acknowledged, until));
+    TimeSpan window = new TimeSpan(write.invokedNanos(), Math.max(acknowledged, until));
     String name =
-        HistoryIncidents.isDelete(lost.get())
-            ? HistoryIncidents.DELETED_KEY
-            : test.text().name(finding);
-    return ofCalls(name, write, loss(lost.get()), faultText(test), window);
+        HistoryIncidents.isDelete(write) ? HistoryIncidents.DELETED_KEY : test.text().name(finding);
+    String loss = "acknowledged " + written(write) + at(write) + ", but no final read shows it";
+    return ofCalls(name, List.of(write), loss, faultText(test), window);
   }
 
   /**
@@ -306,12 +294,8 @@ public record FailureLead(
     NodeFaultText text = new NodeFaultText(faults, cutLinks);
     List<Call> rejected = HistoryIncidents.rejectedWrite(found).stream().toList();
     if (!nodes(rejected).isEmpty()) {
-      return ofCalls(
-          HistoryIncidents.REJECTED_WRITE,
-          rejected,
-          rejection(rejected.getFirst(), found.culprit()),
-          text,
-          span(rejected));
+      String rejection = rejection(rejected.getFirst(), found.culprit());
+      return ofCalls(HistoryIncidents.REJECTED_WRITE, rejected, rejection, text, span(rejected));
     }
     Optional<Call> repeated = HistoryIncidents.repeatedWrite(found);
     if (repeated.isPresent()) {
@@ -332,12 +316,8 @@ public record FailureLead(
             .filter(it -> sequel.isPresent() && !it.action().isReadOnly())
             .map(write -> missWindow(write, found.culprit(), sequel.orElseThrow(), faults))
             .orElse(new TimeSpan(span(subjects, found).startNanos(), span(subjects).endNanos()));
-    return ofCalls(
-            wasDeleted ? HistoryIncidents.DELETED_KEY : FindingText.name(found.kind()),
-            subjects,
-            predicate,
-            text,
-            window)
+    String name = wasDeleted ? HistoryIncidents.DELETED_KEY : FindingText.name(found.kind());
+    return ofCalls(name, subjects, predicate, text, window)
         .map(it -> new FailureLead(it.anomaly, it.nodes, it.observation, it.mentions, sequel))
         .map(
             it -> contradicted.map(call -> it.withEarlier(call, found.culprit(), text)).orElse(it));
@@ -389,37 +369,22 @@ public record FailureLead(
     if (nodes.isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(
-        new FailureLead(
-            anomaly,
-            nodes,
-            FindingText.plain(ReportFormatter.listed(nodes) + " " + predicate + "."),
-            faults.around(nodes, span(subjects), window)));
+    String observation = FindingText.plain(ReportFormatter.listed(nodes) + " " + predicate + ".");
+    List<FaultMention> mentions = faults.around(nodes, span(subjects), window);
+    return Optional.of(new FailureLead(anomaly, nodes, observation, mentions));
   }
 
   private static String rejection(Call write, Call read) {
-    return "rejected %s at %s, but %s returned it%s"
-        .formatted(
-            written(write),
-            ReportFormatter.time(write.returnedNanos(), 1),
-            node(read).orElse("a read"),
-            at(read));
-  }
-
-  private static String loss(Call write) {
-    return "acknowledged %s at %s, but no final read shows it"
-        .formatted(written(write), ReportFormatter.time(write.returnedNanos(), 1));
+    return "rejected %s%s, but %s returned it%s"
+        .formatted(written(write), at(write), node(read).orElse("a read"), at(read));
   }
 
   /** The wrong response beside an earlier one, if their values alone show the anomaly. */
   private static Optional<String> contradiction(Counterexample found, Call earlier) {
     Call wrong = found.culprit();
+    String earlierNode = node(earlier).equals(node(wrong)) ? "it" : node(earlier).orElse("a node");
     String after =
-        "%s, %safter %s had "
-            .formatted(
-                at(wrong),
-                CallFormatter.span(earlier, wrong),
-                node(earlier).equals(node(wrong)) ? "it" : node(earlier).orElse("a node"));
+        "%s, %safter %s had ".formatted(at(wrong), CallFormatter.span(earlier, wrong), earlierNode);
     Object value = wrong.completion().value();
     boolean isStale =
         found.kind() == AnomalyKind.STALE_READ && !(wrong.action() instanceof Action.Described)
@@ -453,11 +418,8 @@ public record FailureLead(
     String when = " at " + ReportFormatter.time(span(calls).endNanos(), 1);
     boolean isTransaction = first.invocation().f().equals("txn");
     if (calls.size() > 1) {
-      return "ran "
-          + calls.size()
-          + " incompatible "
-          + (isTransaction ? "transactions" : "operations")
-          + when;
+      String noun = isTransaction ? "transactions" : "operations";
+      return "ran " + calls.size() + " incompatible " + noun + when;
     }
     if (kind == AnomalyKind.INCOMPATIBLE_ORDER && first.action() instanceof Action.ReadSet) {
       return "returned two appends in the wrong order" + when;
@@ -465,12 +427,10 @@ public record FailureLead(
     if (kind == AnomalyKind.LOST_WRITE) {
       return "acknowledged " + written(first) + when + ", but it is in no chain";
     }
+    String request = isTransaction ? "transaction" : first.invocation().f();
     return first.action() instanceof Action.Read || first.action() instanceof Action.FailedCas
         ? "returned " + CallFormatter.value(first.valueBefore()) + when
-        : "answered the "
-            + (isTransaction ? "transaction" : first.invocation().f())
-            + when
-            + " wrongly";
+        : "answered the " + request + when + " wrongly";
   }
 
   private static String written(Call write) {

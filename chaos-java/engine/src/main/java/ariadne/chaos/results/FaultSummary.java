@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /** Describes what the faults of a test did, and where the lab itself fell short. */
@@ -61,12 +62,9 @@ record FaultSummary(JudgedTest result) {
             .filter(kind -> tested().noneMatch(it -> it.kind().equals(kind)))
             .toList();
     if (!absent.isEmpty()) {
-      counts.add(
-          "no "
-              + String.join(", no ", absent)
-              + (hasHung() || result.recorded().stoppedEarly()
-                  ? ""
-                  : ": a longer --time-limit injects more"));
+      boolean endedEarly = hasHung() || result.recorded().stoppedEarly();
+      String advice = endedEarly ? "" : ": a longer --time-limit injects more";
+      counts.add("no " + String.join(", no ", absent) + advice);
     }
     return String.join(", ", counts);
   }
@@ -83,10 +81,10 @@ record FaultSummary(JudgedTest result) {
     return all.isEmpty() ? "" : ScenarioResult.summary(all);
   }
 
-  Optional<String> failovers() {
+  String failovers() {
     FailoverCounts counts = result.recorded().nemesis().failovers();
     if (counts.isolations() == 0) {
-      return Optional.empty();
+      return "";
     }
     String seen =
         "%s seen in %s of a minority, the longest for %s"
@@ -100,27 +98,21 @@ record FaultSummary(JudgedTest result) {
     if (counts.suggestFailovers()) {
       seen += " (slowest recovery: " + seconds(counts.slowestMillis() * 1_000_000) + ")";
     }
-    return Optional.of(seen);
+    return seen;
   }
 
-  Optional<String> lateMessages() {
+  String lateMessages() {
     List<LateMessage> kept = result.recorded().links().lateMessages();
     long accepted = kept.stream().filter(LateMessage::isAccepted).count();
-    return Optional.of(
-            ReportFormatter.counted(kept.size(), "message") + " kept, " + accepted + " accepted")
-        .filter(it -> !kept.isEmpty());
+    String messages = ReportFormatter.counted(kept.size(), "message");
+    return kept.isEmpty() ? "" : messages + " kept, " + accepted + " accepted";
   }
 
-  Optional<String> freezes() {
+  String freezes() {
     long nanos =
         result.recorded().nemesis().freezes().stream().mapToLong(TimeSpan::lengthNanos).sum();
-    return Optional.of(nanos)
-        .filter(it -> it > 0)
-        .map(
-            it ->
-                "changing the cuts froze all links for "
-                    + ReportFormatter.duration(it)
-                    + " in total");
+    String total = ReportFormatter.duration(nanos);
+    return nanos > 0 ? "changing the cuts froze all links for " + total + " in total" : "";
   }
 
   private boolean isSlowdown(NemesisChoice choice) {
@@ -137,27 +129,20 @@ record FaultSummary(JudgedTest result) {
   String slowRestart() {
     TimeSpan outage = result.test().unavailable();
     boolean hasFaultSeconds = !result.plan().isOwnDatabase() && result.plan().schedule().isEmpty();
-    return tested()
-        .filter(fault -> FaultKind.of(fault.kind()).traits().restartsNodes())
-        .map(FaultRecord::endNanos)
-        .filter(
-            start ->
-                outage.startNanos() <= start && start + SLOW_RESTART_NANOS <= outage.endNanos())
-        .max(Long::compare)
-        .map(
-            start -> {
-              long seconds = Math.ceilDiv(outage.endNanos() - start, 1_000_000_000L);
-              return (" After nodes restarted at %s, the database was unavailable for %d s. If"
-                      + " recovery takes that long, allow more time between faults: %sa longer"
-                      + " --time-limit.")
-                  .formatted(
-                      seconds(start),
-                      seconds,
-                      hasFaultSeconds
-                          ? "--fault-seconds " + seconds + "-" + 2 * seconds + " and "
-                          : "");
-            })
-        .orElse("");
+    OptionalLong restart =
+        tested()
+            .filter(fault -> FaultKind.of(fault.kind()).traits().restartsNodes())
+            .mapToLong(FaultRecord::endNanos)
+            .filter(it -> outage.startNanos() <= it && it + SLOW_RESTART_NANOS <= outage.endNanos())
+            .max();
+    if (restart.isEmpty()) {
+      return "";
+    }
+    long seconds = Math.ceilDiv(outage.endNanos() - restart.getAsLong(), 1_000_000_000L);
+    String option = "--fault-seconds " + seconds + "-" + 2 * seconds + " and ";
+    return (" After nodes restarted at %s, the database was unavailable for %d s. If recovery takes"
+            + " that long, allow more time between faults: %sa longer --time-limit.")
+        .formatted(seconds(restart.getAsLong()), seconds, hasFaultSeconds ? option : "");
   }
 
   /** Advice if the timeouts of the database allowed only few failovers. */
@@ -244,16 +229,10 @@ record FaultSummary(JudgedTest result) {
     List<SkippedFault> written =
         result.recorded().skippedFaults().stream().filter(SkippedFault::isWritten).toList();
     List<String> lines = new ArrayList<>();
-    written.stream()
-        .limit(MAX_SKIPPED)
-        .forEach(
-            it ->
-                lines.add(
-                    FindingText.plain(it.text())
-                        + " at "
-                        + seconds(it.dueNanos())
-                        + " was skipped: "
-                        + it.reason()));
+    for (SkippedFault fault : written.subList(0, Math.min(written.size(), MAX_SKIPPED))) {
+      String text = FindingText.plain(fault.text());
+      lines.add(text + " at " + seconds(fault.dueNanos()) + " was skipped: " + fault.reason());
+    }
     if (written.size() > MAX_SKIPPED) {
       lines.add("results.edn lists all " + written.size() + " skipped faults under :skipped");
     }

@@ -96,17 +96,11 @@ record NodeFactsBuilder(JudgedTest judged, TestSummary summary) {
             judged.test().faults().stream()
                 .filter(fault -> !run.endedUnasked() && fault.nodes().contains(node))
                 .filter(fault -> FaultKind.of(fault.kind()).traits().restartsNodes())
-                .filter(
-                    fault ->
-                        fault.startNanos() <= run.endNanos() && run.endNanos() <= fault.endNanos())
+                .filter(it -> it.startNanos() <= run.endNanos() && run.endNanos() <= it.endNanos())
                 .max(Comparator.comparingLong(FaultRecord::startNanos));
-        downtimes.add(
-            new Downtime(
-                node,
-                Math.max(0, run.endNanos()),
-                upNanos,
-                killer.map(FaultRecord::kind).orElse(row(run).ending()),
-                killer.map(FaultRecord::look).orElse(UNORDERED)));
+        String cause = killer.map(FaultRecord::kind).orElse(row(run).ending());
+        FaultLook look = killer.map(FaultRecord::look).orElse(UNORDERED);
+        downtimes.add(new Downtime(node, Math.max(0, run.endNanos()), upNanos, cause, look));
       }
     }
     return downtimes;

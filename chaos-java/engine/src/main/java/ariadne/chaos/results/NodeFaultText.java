@@ -40,18 +40,14 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
     if (faults.isEmpty()) {
       return List.of(new FaultMention("The test had no faults."));
     }
+    int perNode = nodes.size() == 1 ? MAX_SENTENCES : 1;
     List<FaultMention> sentences =
         nodes.stream()
-            .flatMap(
-                node ->
-                    sentences(node, at, window, "").limit(nodes.size() == 1 ? MAX_SENTENCES : 1))
+            .flatMap(node -> sentences(node, at, window, "").limit(perNode))
             .limit(MAX_SENTENCES + 1)
             .toList();
-    return sentences.isEmpty()
-        ? List.of(
-            new FaultMention(
-                "No fault was active on " + ReportFormatter.listed(nodes) + " at that time."))
-        : sentences;
+    String none = "No fault was active on " + ReportFormatter.listed(nodes) + " at that time.";
+    return sentences.isEmpty() ? List.of(new FaultMention(none)) : sentences;
   }
 
   /**
@@ -94,7 +90,7 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
       return List.of(new FaultMention("The test had no faults."));
     }
     for (String node : nodes) {
-      if (faults.stream().anyMatch(fault -> hits(fault, node))) {
+      if (faultsOn(node).findAny().isPresent()) {
         return sinceSuccess(node, sinceNanos, preceding);
       }
     }
@@ -111,42 +107,34 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
   }
 
   /** The first faults on a node after its last write, and the one that it did not recover from. */
-  List<FaultMention> sinceSuccess(
+  private List<FaultMention> sinceSuccess(
       String node, Optional<Long> workedNanos, Optional<InjectedFault> preceding) {
-    Stream<Optional<InjectedFault>> first =
-        faults.stream()
-            .filter(
-                fault ->
-                    hits(fault, node)
-                        && fault.on(node).endNanos() >= workedNanos.orElse(Long.MAX_VALUE))
+    Stream<FaultMention> first =
+        faultsOn(node)
+            .filter(fault -> fault.on(node).endNanos() >= workedNanos.orElse(Long.MAX_VALUE))
             .sorted(Comparator.comparingLong(InjectedFault::startNanos))
             .limit(MAX_SENTENCES)
-            .map(Optional::of);
-    return Stream.concat(first, Stream.of(preceding))
-        .map(fault -> last(node, fault))
-        .distinct()
-        .toList();
+            .map(fault -> mention(node, fault));
+    return Stream.concat(first, Stream.of(last(node, preceding))).distinct().toList();
   }
 
   /** A sentence about the fault that a node did not recover from, or else its last one. */
   FaultMention last(String node, Optional<InjectedFault> preceding) {
     return preceding
         .filter(fault -> hits(fault, node))
-        .or(
-            () ->
-                faults.stream()
-                    .filter(fault -> hits(fault, node))
-                    .max(Comparator.comparingLong(InjectedFault::startNanos)))
-        .map(
-            fault ->
-                new FaultMention(
-                    "%s %s at %s."
-                        .formatted(
-                            node,
-                            predicate(node, List.of(fault)),
-                            ReportFormatter.time(fault.startNanos(), 1)),
-                    fault))
+        .or(() -> faultsOn(node).max(Comparator.comparingLong(InjectedFault::startNanos)))
+        .map(fault -> mention(node, fault))
         .orElse(new FaultMention("No fault hit " + node + "."));
+  }
+
+  private FaultMention mention(String node, InjectedFault fault) {
+    String time = ReportFormatter.time(fault.startNanos(), 1);
+    return new FaultMention(
+        node + " " + predicate(node, List.of(fault)) + " at " + time + ".", fault);
+  }
+
+  private Stream<InjectedFault> faultsOn(String node) {
+    return faults.stream().filter(fault -> hits(fault, node));
   }
 
   FaultMention late(LateMessage message) {
@@ -190,13 +178,11 @@ record NodeFaultText(List<InjectedFault> faults, Map<InjectedFault, Grudge> cutL
       String when = request.isEmpty() ? own : " during " + request + ".";
       sentences.add(new FaultMention(node + " " + ReportFormatter.listed(active) + when, during));
     }
-    nearby.stream()
-        .sorted(Comparator.comparing(fault -> !fault.kind().traits().restartsNodes()))
-        .map(
-            it ->
-                new FaultMention(
-                    node + " " + predicate(node, List.of(it)) + timing(it, at, request) + ".", it))
-        .forEach(sentences::add);
+    nearby.sort(Comparator.comparing(fault -> !fault.kind().traits().restartsNodes()));
+    for (InjectedFault fault : nearby) {
+      String what = predicate(node, List.of(fault)) + timing(fault, at, request);
+      sentences.add(new FaultMention(node + " " + what + ".", fault));
+    }
     return sentences.stream();
   }
 

@@ -86,14 +86,12 @@ public record Reanalysis(RunResult result, Optional<LabException> failure) {
         RecordedTest.of(journal, JournalFile.readHistory(directory, journal), plan);
     JudgedTest checked = JudgedTest.of(plan, recorded, workload, directory);
     JudgedTest judged = journal.last(CoverageGoal.class).map(checked::requiring).orElse(checked);
-    RunResult result =
-        new ReportBuilder(judged, new TestSummary(judged))
-            .result(journal.all(RunNote.class))
-            .result();
+    ReportBuilder builder = new ReportBuilder(judged, new TestSummary(judged));
+    RunResult result = builder.result(journal.all(RunNote.class)).result();
     if (directory.resolve(RunResult.TEST_FILE).toFile().length() == 0) {
       return new Reanalysis(result.withNext(""), recorded.failure());
     }
-    RunResult stored = RunResult.read(directory);
+    RunResult stored = readStored(directory);
     BadInput.require(
         stored.coverage().okOperations() <= result.coverage().okOperations()
             && (isOld || journal.has(JournalEnd.class) || stored.coverage().sentence().isEmpty()),
@@ -115,27 +113,29 @@ public record Reanalysis(RunResult result, Optional<LabException> failure) {
             type -> stored.findings().stream().anyMatch(it -> it.tags().contains(type.label())));
   }
 
+  private static RunResult readStored(Path directory) throws IOException {
+    RunResult stored = RunResult.read(directory);
+    return stored.withNext(Secrets.hideCommandLine(stored.next()));
+  }
+
   private static RunResult kept(RunResult stored, String reason) {
-    return warned(
-        stored.withNext(Secrets.hideCommandLine(stored.next())),
-        "this is the stored verdict: " + reason);
+    return warned(stored, "this is the stored verdict: " + reason);
   }
 
   /** The next command names the tested programs, which only the stored result knows. */
   private static RunResult compared(RunResult result, RunResult stored) {
     if (result.validity() == stored.validity()) {
-      return result.withNext(Secrets.hideCommandLine(stored.next()));
+      return result.withNext(stored.next());
     }
     return warned(
         result.withNext(""),
         "the run's verdict was "
-            + stored.validity().name().toLowerCase(Locale.ROOT)
+            + label(stored.validity())
             + ", and the report and the result files still show that");
   }
 
   private static RunResult withoutRecord(Path directory) throws IOException {
-    RunResult read = withText(RunResult.read(directory));
-    RunResult stored = read.withNext(Secrets.hideCommandLine(read.next()));
+    RunResult stored = withText(readStored(directory));
     Path path = directory.resolve(EvidenceFile.NAME);
     if (!Files.exists(path)) {
       return kept(
@@ -153,9 +153,9 @@ public record Reanalysis(RunResult result, Optional<LabException> failure) {
     }
     return warned(
         ofEvidence(file, stored),
-        "this test has no journal, so only evidence.edn was judged again. Missing are the probes' requests and the interval of each fault"
-            + " on each node. The check of the history, availability and the nodes' recovery are as"
-            + " the run saw them");
+        "this test has no journal, so only evidence.edn was judged again. Missing are the probes'"
+            + " requests and the interval of each fault on each node. The check of the history,"
+            + " availability and the nodes' recovery are as the run saw them");
   }
 
   private static RunResult ofEvidence(EvidenceFile file, RunResult stored) {
@@ -166,26 +166,20 @@ public record Reanalysis(RunResult result, Optional<LabException> failure) {
         || (validity == Validity.VALID && stored.validity() == Validity.UNKNOWN)) {
       return stored;
     }
-    String sentence =
-        findings.stream()
-            .findFirst()
-            .map(new FindingText(file.evidence(), file.contract())::sentence)
-            .or(
-                () ->
-                    Judge.obstacles(file.evidence()).stream()
-                        .findFirst()
-                        .map(it -> "No anomaly was found, but " + it.clause() + "."))
-            .orElse("No anomaly was found.");
-    String headline =
-        switch (validity) {
-          case VALID -> "Valid";
-          case INVALID -> "Invalid";
-          case UNKNOWN -> "Unknown";
-        };
-    return compared(
-        stored.withVerdict(
-            new ReportVerdict(VerdictKind.valueOf(validity.name()), headline, sentence)),
-        stored);
+    List<Obstacle> obstacles = Judge.obstacles(file.evidence());
+    String sentence = "No anomaly was found.";
+    if (!findings.isEmpty()) {
+      sentence = new FindingText(file.evidence(), file.contract()).sentence(findings.getFirst());
+    } else if (!obstacles.isEmpty()) {
+      sentence = "No anomaly was found, but " + obstacles.getFirst().clause() + ".";
+    }
+    VerdictKind kind = VerdictKind.valueOf(validity.name());
+    String headline = FindingText.capitalized(label(validity));
+    return compared(stored.withVerdict(new ReportVerdict(kind, headline, sentence)), stored);
+  }
+
+  private static String label(Validity validity) {
+    return validity.name().toLowerCase(Locale.ROOT);
   }
 
   /** Early releases stored the text of the verdict only as a summary. */
@@ -193,12 +187,9 @@ public record Reanalysis(RunResult result, Optional<LabException> failure) {
     if (!stored.verdict().headline().isEmpty()) {
       return stored;
     }
-    return stored.withVerdict(
-        new ReportVerdict(
-                stored.verdict().kind(),
-                "Stored as " + stored.validity().name().toLowerCase(Locale.ROOT),
-                stored.summary())
-            .withNotes(stored.notes()));
+    String headline = "Stored as " + label(stored.validity());
+    ReportVerdict verdict = new ReportVerdict(stored.verdict().kind(), headline, stored.summary());
+    return stored.withVerdict(verdict.withNotes(stored.notes()));
   }
 
   private static RunResult warned(RunResult result, String warning) {

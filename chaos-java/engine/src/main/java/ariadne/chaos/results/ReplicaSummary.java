@@ -8,6 +8,7 @@ import ariadne.chaos.plan.FailoverDefaults;
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.RunNote;
+import ariadne.chaos.report.RunNote.NotePriority;
 import ariadne.chaos.verdict.FindingType;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,34 +21,28 @@ record ReplicaSummary(ReplicaChecks checks, List<String> nodes) {
     checks.rotation().ifPresent(it -> notes.add(NoteKind.STATISTIC.note("replicas", rotation(it))));
     // If copies differ, the cluster may have answered from the wrong one.
     if (!inState(CopyState.EQUAL).isEmpty() && inState(CopyState.DIVERGED).isEmpty()) {
+      String equal = ReportFormatter.listed(inState(CopyState.EQUAL));
       notes.add(
           NoteKind.STATISTIC.note(
-              "replicas",
-              "local reads of "
-                  + ReportFormatter.listed(inState(CopyState.EQUAL))
-                  + " agree with the cluster"));
+              "replicas", "local reads of " + equal + " agree with the cluster"));
     }
     for (ReplicaChecks.ComparedCopy copy : checks.copies()) {
       if (copy.state() == CopyState.DIVERGED) {
-        notes.add(
-            NoteKind.EVIDENCE.note(
-                "replicas",
-                ("local reads of %s kept differing on %s from the cluster's answers, although"
-                        + " that node had a later write; either side may be wrong")
-                    .formatted(copy.node(), ReportFormatter.counted(copy.keys(), "key"))));
+        String text =
+            "local reads of %s kept differing on %s from the cluster's answers, although that node"
+                + " had a later write; either side may be wrong";
+        String keys = ReportFormatter.counted(copy.keys(), "key");
+        notes.add(NoteKind.EVIDENCE.note("replicas", text.formatted(copy.node(), keys)));
       } else if (copy.state() == CopyState.REORDERED) {
-        notes.add(
-            NoteKind.WARNING.note(
-                "local reads of "
-                    + copy.node()
-                    + " return appends in another order than the cluster,"
-                    + " which --append-order no allows"));
+        String text =
+            "local reads of %s return appends in another order than the cluster, which"
+                + " --append-order no allows";
+        notes.add(NoteKind.WARNING.note(text.formatted(copy.node())));
       } else if (copy.state() == CopyState.UNCHECKED) {
-        notes.add(
-            NoteKind.WARNING.note(
-                ("the replica on %s was not compared: it lagged, or reads failed or were"
-                        + " redirected, until the deadline")
-                    .formatted(copy.node())));
+        String text =
+            "the replica on %s was not compared: it lagged, or reads failed or were redirected,"
+                + " until the deadline";
+        notes.add(NoteKind.WARNING.note(text.formatted(copy.node())));
       }
     }
     return notes;
@@ -67,22 +62,16 @@ record ReplicaSummary(ReplicaChecks checks, List<String> nodes) {
           NoteKind.NOT_TESTED.note(
               "the health of replicas (no majority acknowledged a write by itself)"));
     } else if (silent.isEmpty()) {
-      return Optional.of(
-          NoteKind.STATISTIC
-              .note(
-                  "quorums",
-                  "a bare majority acknowledged a write in %d of %s after the final reads"
-                      .formatted(
-                          trials.stream().filter(it -> !it.hasFailed()).count(),
-                          ReportFormatter.counted(trials.size(), "isolation")))
-              .with(RunNote.NotePriority.VERBOSE));
+      long working = trials.stream().filter(it -> !it.hasFailed()).count();
+      String text =
+          "a bare majority acknowledged a write in %d of %s after the final reads"
+              .formatted(working, ReportFormatter.counted(trials.size(), "isolation"));
+      return Optional.of(NoteKind.STATISTIC.note("quorums", text).with(NotePriority.VERBOSE));
     }
-    return Optional.of(
-        NoteKind.WARNING.note(
-            ReportFormatter.listed(silent)
-                + " may be dead, because no quorum with "
-                + (silent.size() == 1 ? "it" : "them")
-                + " works"));
+    String text =
+        "%s may be dead, because no quorum with %s works"
+            .formatted(ReportFormatter.listed(silent), silent.size() == 1 ? "it" : "them");
+    return Optional.of(NoteKind.WARNING.note(text));
   }
 
   private static boolean mayHideDeadReplica(JudgedTest test) {

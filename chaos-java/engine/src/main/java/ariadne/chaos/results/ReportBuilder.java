@@ -23,6 +23,7 @@ import ariadne.chaos.report.ReportPage;
 import ariadne.chaos.report.ReportVerdict;
 import ariadne.chaos.report.RunNote;
 import ariadne.chaos.report.TestFacts;
+import ariadne.chaos.report.TestFacts.CheckFact;
 import ariadne.chaos.report.TestRecord;
 import ariadne.chaos.report.TestTitle;
 import ariadne.chaos.verdict.FindingText;
@@ -132,12 +133,12 @@ public final class ReportBuilder {
     Object key = model.isTransactional() ? null : found.key();
     CounterexampleOperations drawn =
         new CounterexampleOperations(found, result.analysis().history(), model);
-    List<CounterexampleDrawing.DrawnOperation> operations = drawn.operations();
+
     return Optional.of(
         new CounterexampleDrawing(
             summary.body(),
             key == null ? "" : Edn.print(key),
-            operations,
+            drawn.operations(),
             drawn.arrows(),
             historySize,
             result.test().leaders(),
@@ -174,12 +175,9 @@ public final class ReportBuilder {
   }
 
   private TestFacts facts() {
-    List<TestFacts.CheckFact> checks =
+    List<CheckFact> checks =
         summary.checks().stream()
-            .map(
-                check ->
-                    new TestFacts.CheckFact(
-                        check.name(), outcome(check), check.elapsedNanos() / 1e9, check.summary()))
+            .map(it -> new CheckFact(it.name(), outcome(it), it.elapsedNanos() / 1e9, it.summary()))
             .toList();
     var all = result.report().stats().all();
     return new TestFacts(

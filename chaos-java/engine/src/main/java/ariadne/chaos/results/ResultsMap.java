@@ -1,12 +1,16 @@
 package ariadne.chaos.results;
 
+import static ariadne.chaos.evidence.EdnRecords.keyword;
+import static ariadne.chaos.evidence.EdnRecords.toEdn;
+
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.PlayedSteps;
+import ariadne.chaos.analysis.RecordedTest;
 import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.analysis.TestTally;
 import ariadne.chaos.evidence.EdnMap;
-import ariadne.chaos.evidence.EdnRecords;
 import ariadne.chaos.evidence.InjectedFault;
+import ariadne.chaos.evidence.Obstacle;
 import ariadne.chaos.evidence.UnsyncedFile;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.report.Exercise;
@@ -28,104 +32,87 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The result of a test as EDN values, for {@code results.edn} and {@code rounds.edn}. */
-final class ResultsMap {
-  private final JudgedTest judged;
-  private final TestSummary summary;
-
-  ResultsMap(JudgedTest judged, TestSummary summary) {
-    this.judged = judged;
-    this.summary = summary;
-  }
-
+record ResultsMap(JudgedTest judged, TestSummary summary) {
   /** The result, and the measurements behind it. */
   EdnMap results(RunResult result) {
-    Map<Keyword, Object> map = new LinkedHashMap<>(ResultsFormatter.map(judged.report()));
+    RecordedTest recorded = judged.recorded();
+    EdnMap map = new EdnMap(ResultsFormatter.map(judged.report()));
     if (judged.validity() == Validity.INVALID) {
-      map.put(Keyword.of("counterexample"), counterexample(judged.decisive().orElseThrow()));
+      map = map.with("counterexample", counterexample(judged.decisive().orElseThrow()));
     } else if (judged.validity() == Validity.UNKNOWN) {
-      map.put(Keyword.of("why"), result.reason());
+      map = map.with("why", result.reason());
     }
-    map.put(Keyword.of("summary"), result.summary());
-    map.put(Keyword.of("findings"), judged.findings().stream().map(this::finding).toList());
-    judged
-        .decisive()
-        .filter(TestFinding::failsTest)
-        .ifPresent(it -> map.put(Keyword.of("cause"), cause(it)));
-    map.put(
-        Keyword.of("obstacles"),
-        Judge.obstacles(judged.evidence()).stream()
-            .map(it -> EdnRecords.keyword(it.kind()))
-            .toList());
-    map.put(Keyword.of("exercised"), exercise(judged.test().exercise()));
-    map.put(Keyword.of("coverage"), EdnRecords.toEdn(judged.recorded().coverage()));
-    map.put(
-        Keyword.of("crashes"),
-        judged.findings().stream().filter(ResultsMap::isCrash).map(summary::sentence).toList());
-    map.put(Keyword.of("oddities"), judged.analysis().anomalies());
-    map.put(Keyword.of("longest-silence-nanos"), judged.test().unavailable().lengthNanos());
-    map.put(
-        Keyword.of("unforced"),
-        judged.unsynced().notable().stream().map(ResultsMap::unsynced).toList());
-    map.put(Keyword.of("events"), new EventCoverage(judged.recorded().cluster().events()).toEdn());
-    map.put(Keyword.of("missed-events"), judged.recorded().nemesis().missedEvents());
-    map.put(Keyword.of("skipped-faults"), (long) judged.recorded().skippedFaults().size());
-    map.put(Keyword.of("skipped"), EdnRecords.toEdn(judged.recorded().skippedFaults()));
-    map.put(Keyword.of("lab-stalls"), EdnRecords.toEdn(judged.recorded().delays().stalls()));
-    map.put(Keyword.of("dropped-packets"), judged.recorded().links().traffic().droppedPackets());
-    if (judged.recorded().timeScale().isSlow()) {
-      map.put(Keyword.of(RunResult.SLOW_KEY), judged.recorded().timeScale().latencyNanos());
+    List<TestFinding> findings = judged.findings();
+    List<Obstacle> obstacles = Judge.obstacles(judged.evidence());
+    List<String> crashes =
+        findings.stream().filter(ResultsMap::isCrash).map(summary::sentence).toList();
+    List<UnsyncedFile> unsynced = judged.unsynced().notable();
+    map =
+        map.with("summary", result.summary())
+            .with("findings", findings.stream().map(this::finding).toList())
+            .withOptional(
+                "cause", judged.decisive().filter(TestFinding::failsTest).map(this::cause))
+            .with("obstacles", toEdn(obstacles.stream().map(Obstacle::kind).toList()))
+            .with("exercised", exercise(judged.test().exercise()))
+            .with("coverage", toEdn(recorded.coverage()))
+            .with("crashes", crashes)
+            .with("oddities", judged.analysis().anomalies())
+            .with("longest-silence-nanos", judged.test().unavailable().lengthNanos())
+            .with("unforced", unsynced.stream().map(ResultsMap::unsynced).toList())
+            .with("events", new EventCoverage(recorded.cluster().events()).toEdn())
+            .with("missed-events", recorded.nemesis().missedEvents())
+            .with("skipped-faults", (long) recorded.skippedFaults().size())
+            .with("skipped", toEdn(recorded.skippedFaults()))
+            .with("lab-stalls", toEdn(recorded.delays().stalls()))
+            .with("dropped-packets", recorded.links().traffic().droppedPackets());
+    if (recorded.timeScale().isSlow()) {
+      map = map.with(RunResult.SLOW_KEY, recorded.timeScale().latencyNanos());
     }
-    if (!judged.recorded().links().lateMessages().isEmpty()) {
-      map.put(
-          Keyword.of("late-messages"), EdnRecords.toEdn(judged.recorded().links().lateMessages()));
+    if (!recorded.links().lateMessages().isEmpty()) {
+      map = map.with("late-messages", toEdn(recorded.links().lateMessages()));
     }
-    if (!judged.recorded().nemesis().steps().attempts().isEmpty()) {
-      map.put(Keyword.of("scenarios"), EdnRecords.toEdn(PlayedSteps.scenarios(judged.recorded())));
-      map.put(Keyword.of("passes"), judged.recorded().nemesis().steps().passes());
-      map.put(Keyword.of("complete-passes"), judged.recorded().nemesis().steps().completePasses());
+    PlayedSteps steps = recorded.nemesis().steps();
+    if (!steps.attempts().isEmpty()) {
+      map = map.with("scenarios", toEdn(PlayedSteps.scenarios(recorded)));
+      map = map.with("passes", steps.passes()).with("complete-passes", steps.completePasses());
     }
-    if (judged.plan().pacesFailovers()
-        || judged.recorded().nemesis().failovers().isolations() > 0) {
-      map.put(Keyword.of("failovers"), EdnRecords.toEdn(judged.recorded().nemesis().failovers()));
-      map.put(Keyword.of("freezes"), EdnRecords.toEdn(judged.recorded().nemesis().freezes()));
+    if (judged.plan().pacesFailovers() || recorded.nemesis().failovers().isolations() > 0) {
+      map = map.with("failovers", toEdn(recorded.nemesis().failovers()));
+      map = map.with("freezes", toEdn(recorded.nemesis().freezes()));
     }
-    if (!judged.recorded().replicas().equals(ReplicaChecks.NONE)) {
-      map.put(Keyword.of("replicas"), EdnRecords.toEdn(judged.recorded().replicas()));
+    if (!recorded.replicas().equals(ReplicaChecks.NONE)) {
+      map = map.with("replicas", toEdn(recorded.replicas()));
     }
-    map.put(Keyword.of("nemesis"), judged.test().faults().stream().map(this::fault).toList());
-    return result.addTo(new EdnMap(map));
+    map = map.with("nemesis", judged.test().faults().stream().map(this::fault).toList());
+    return result.addTo(map);
   }
 
   /** A line of {@code rounds.edn}. */
-  Map<Keyword, Object> round(List<String> workloads) {
+  EdnMap round(List<String> workloads) {
     Exercise exercise = judged.test().exercise();
     Map<Keyword, Long> kinds = new LinkedHashMap<>();
-    judged.recorded().testedFaults().stream()
-        .filter(fault -> fault.notReal().isEmpty())
-        .forEach(fault -> kinds.merge(Keyword.of(fault.kind()), 1L, Long::sum));
-    Map<Keyword, Object> map = new LinkedHashMap<>();
-    map.put(Keyword.of("seed"), judged.plan().seed());
-    map.put(Keyword.of("pace"), EdnRecords.keyword(judged.plan().pace()).name());
-    map.put(Keyword.of("workload"), judged.plan().workload());
-    map.put(Keyword.of("workloads"), workloads);
-    map.put(Keyword.of("valid?"), judged.validity().toEdn());
+    summary.faultCounts().forEach((kind, count) -> kinds.put(Keyword.of(kind), (long) count));
+    EdnMap map =
+        EdnMap.EMPTY
+            .with("seed", judged.plan().seed())
+            .with("pace", keyword(judged.plan().pace()).name())
+            .with("workload", judged.plan().workload())
+            .with("workloads", workloads)
+            .with("valid?", judged.validity().toEdn());
     if (judged.validity() == Validity.UNKNOWN) {
-      map.put(Keyword.of("suspected?"), judged.decisive().isPresent());
-      map.put(Keyword.of("why"), summary.why());
+      map = map.with("suspected?", judged.decisive().isPresent()).with("why", summary.why());
     }
-    map.put(Keyword.of("worked-nanos"), judged.test().workedNanos());
-    map.put(Keyword.of("operations"), (long) judged.analysis().report().stats().all().total());
-    map.put(Keyword.of("served-share"), exercise.servedShare());
-    map.put(Keyword.of("events"), new EventCoverage(judged.recorded().cluster().events()).toEdn());
-    map.put(Keyword.of("nodes"), (long) judged.plan().nodes());
-    map.put(Keyword.of("coverage"), EdnRecords.toEdn(judged.recorded().coverage()));
-    map.put(Keyword.of("faults"), kinds);
-    map.put(
-        Keyword.of("took-effect"), List.copyOf(TestTally.of(judged.recorded()).faults().keySet()));
-    map.put(Keyword.of("shapes"), shapes(true));
-    map.put(Keyword.of("ineffective"), shapes(false));
-    map.put(Keyword.of("faults-that-met-a-write"), (long) exercise.faultsThatMetAWrite());
-    return map;
+    return map.with("worked-nanos", judged.test().workedNanos())
+        .with("operations", (long) judged.analysis().report().stats().all().total())
+        .with("served-share", exercise.servedShare())
+        .with("events", new EventCoverage(judged.recorded().cluster().events()).toEdn())
+        .with("nodes", (long) judged.plan().nodes())
+        .with("coverage", toEdn(judged.recorded().coverage()))
+        .with("faults", kinds)
+        .with("took-effect", List.copyOf(TestTally.of(judged.recorded()).faults().keySet()))
+        .with("shapes", shapes(true))
+        .with("ineffective", shapes(false))
+        .with("faults-that-met-a-write", (long) exercise.faultsThatMetAWrite());
   }
 
   private List<String> shapes(boolean hadEffect) {
@@ -141,108 +128,96 @@ final class ResultsMap {
     return finding.failsTest() && (kind == FindingKind.CRASH || kind == FindingKind.RECOVERY);
   }
 
-  private Map<Keyword, Object> counterexample(TestFinding finding) {
+  private Map<?, ?> counterexample(TestFinding finding) {
     if (judged.counterexample().isPresent()) {
       return ResultsFormatter.counterexample(judged.counterexample().orElseThrow());
     }
-    Map<Keyword, Object> map = new LinkedHashMap<>();
-    map.put(Keyword.of("key"), null);
-    map.put(Keyword.of("kind"), finding.type().label());
-    map.put(Keyword.of("sentence"), summary.sentence(finding));
-    map.put(Keyword.of("operations"), List.of());
-    return map;
+    return EdnMap.EMPTY
+        .with("key", null)
+        .with("kind", finding.type().label())
+        .with("sentence", summary.sentence(finding))
+        .with("operations", List.of())
+        .map();
   }
 
-  private Map<Keyword, Object> finding(TestFinding finding) {
-    Map<Keyword, Object> map = new LinkedHashMap<>();
-    map.put(Keyword.of("type"), EdnRecords.keyword(finding.type()));
-    map.put(Keyword.of("kind"), EdnRecords.keyword(finding.type().kind()));
-    map.put(Keyword.of("standing"), EdnRecords.keyword(finding.standing()));
-    map.put(Keyword.of("affects-verdict?"), finding.affectsVerdict());
-    map.put(Keyword.of("tags"), FindingTags.of(finding));
-    Optional<FailureLead> lead = summary.lead(finding).filter(it -> finding.type().isOfHistory());
-    map.put(Keyword.of("nodes"), lead.map(FailureLead::nodes).orElse(finding.nodes()));
-    summary.observation(finding).ifPresent(it -> map.put(Keyword.of("observation"), it));
-    if (finding.nanos() < Long.MAX_VALUE) {
-      map.put(Keyword.of("time-nanos"), finding.nanos());
-    }
-    judged
-        .incidentOf(finding)
-        .ifPresent(it -> map.put(Keyword.of("incident"), EdnRecords.toEdn(it.causeWindow())));
-    map.put(Keyword.of("title"), judged.text().title(finding));
-    map.put(Keyword.of("sentence"), summary.sentence(finding));
-    map.put(Keyword.of("group"), FindingGroup.of(finding, judged.evidence()));
-    map.put(Keyword.of("declaration"), finding.declaration().map(Declaration::line).orElse(null));
-    return map;
+  private Map<?, ?> finding(TestFinding finding) {
+    return EdnMap.EMPTY
+        .with("type", keyword(finding.type()))
+        .with("kind", keyword(finding.type().kind()))
+        .with("standing", keyword(finding.standing()))
+        .with("affects-verdict?", finding.affectsVerdict())
+        .with("tags", FindingTags.of(finding))
+        .with("nodes", summary.lead(finding).map(FailureLead::nodes).orElse(finding.nodes()))
+        .withOptional("observation", summary.observation(finding))
+        .withOptional("time-nanos", Optional.of(finding.nanos()).filter(it -> it < Long.MAX_VALUE))
+        .withOptional("incident", judged.incidentOf(finding).map(it -> toEdn(it.causeWindow())))
+        .with("title", judged.text().title(finding))
+        .with("sentence", summary.sentence(finding))
+        .with("group", FindingGroup.of(finding, judged.evidence()))
+        .with("declaration", finding.declaration().map(Declaration::line).orElse(null))
+        .map();
   }
 
-  private Map<Keyword, Object> cause(TestFinding finding) {
-    Map<Keyword, Object> map = new LinkedHashMap<>();
-    map.put(Keyword.of("symptom"), judged.text().title(finding));
-    map.put(Keyword.of("group"), FindingGroup.of(finding, judged.evidence()));
-    map.put(Keyword.of("allowed?"), finding.standing() == Standing.ALLOWED);
-    return map;
+  private Map<?, ?> cause(TestFinding finding) {
+    return EdnMap.EMPTY
+        .with("symptom", judged.text().title(finding))
+        .with("group", FindingGroup.of(finding, judged.evidence()))
+        .with("allowed?", finding.standing() == Standing.ALLOWED)
+        .map();
   }
 
-  private static Map<Keyword, Object> unsynced(UnsyncedFile unsynced) {
-    Map<Keyword, Object> map = new LinkedHashMap<>();
-    map.put(Keyword.of("words"), UnsyncedText.sentence(unsynced));
-    map.put(Keyword.of("node"), unsynced.node());
-    map.put(Keyword.of("file"), unsynced.file().path());
-    map.put(Keyword.of("bytes"), unsynced.file().bytes());
-    map.put(Keyword.of("unforced-seconds"), unsynced.file().seconds());
-    map.put(Keyword.of("power-failed-nanos"), unsynced.cutNanos());
-    map.put(Keyword.of("lost"), unsynced.file().isLost());
-    return map;
+  private static Map<?, ?> unsynced(UnsyncedFile unsynced) {
+    return EdnMap.EMPTY
+        .with("words", UnsyncedText.sentence(unsynced))
+        .with("node", unsynced.node())
+        .with("file", unsynced.file().path())
+        .with("bytes", unsynced.file().bytes())
+        .with("unforced-seconds", unsynced.file().seconds())
+        .with("power-failed-nanos", unsynced.cutNanos())
+        .with("lost", unsynced.file().isLost())
+        .map();
   }
 
-  private static Map<Keyword, Object> exercise(Exercise exercise) {
-    Map<Keyword, Object> map = new LinkedHashMap<>();
-    map.put(Keyword.of("words"), exercise.sentence());
-    map.put(Keyword.of("served-share"), exercise.servedShare());
-    map.put(Keyword.of("available-share"), exercise.availableShare());
-    map.put(Keyword.of("majority-share"), exercise.majorityShare());
-    map.put(
-        Keyword.of("possible-served-share"),
-        exercise.possibleServedShare().stream().boxed().findFirst().orElse(null));
-    map.put(Keyword.of("silences"), exercise.silences().stream().map(ResultsMap::silence).toList());
-    map.put(Keyword.of("resolution-nanos"), exercise.resolutionNanos());
-    map.put(Keyword.of("key-outage"), EdnRecords.toEdn(exercise.keyOutage()));
-    map.put(
-        Keyword.of("elections"),
-        exercise.elections() == Exercise.UNKNOWN ? null : (long) exercise.elections());
-    map.put(Keyword.of("restarts"), (long) exercise.restarts());
-    map.put(Keyword.of("faults"), (long) exercise.faults());
-    map.put(Keyword.of("faults-that-met-a-write"), (long) exercise.faultsThatMetAWrite());
-    return map;
+  private static Map<?, ?> exercise(Exercise exercise) {
+    Double possible = exercise.possibleServedShare().stream().boxed().findFirst().orElse(null);
+    Long elections = exercise.elections() == Exercise.UNKNOWN ? null : (long) exercise.elections();
+    return EdnMap.EMPTY
+        .with("words", exercise.sentence())
+        .with("served-share", exercise.servedShare())
+        .with("available-share", exercise.availableShare())
+        .with("majority-share", exercise.majorityShare())
+        .with("possible-served-share", possible)
+        .with("silences", exercise.silences().stream().map(ResultsMap::silence).toList())
+        .with("resolution-nanos", exercise.resolutionNanos())
+        .with("key-outage", toEdn(exercise.keyOutage()))
+        .with("elections", elections)
+        .with("restarts", (long) exercise.restarts())
+        .with("faults", (long) exercise.faults())
+        .with("faults-that-met-a-write", (long) exercise.faultsThatMetAWrite())
+        .map();
   }
 
-  private static Map<Keyword, Object> silence(Silence silence) {
-    Map<Keyword, Object> map = new LinkedHashMap<>();
-    map.put(Keyword.of("of"), silence.kind());
-    map.put(Keyword.of("words"), silence.words());
-    map.put(Keyword.of("start-nanos"), silence.startNanos());
-    map.put(Keyword.of("length-nanos"), silence.lengthNanos());
-    map.put(Keyword.of("majority-nanos"), silence.majorityNanos());
-    return map;
+  private static Map<?, ?> silence(Silence silence) {
+    return EdnMap.EMPTY
+        .with("of", silence.kind())
+        .with("words", silence.words())
+        .with("start-nanos", silence.startNanos())
+        .with("length-nanos", silence.lengthNanos())
+        .with("majority-nanos", silence.majorityNanos())
+        .map();
   }
 
-  private Map<Keyword, Object> fault(FaultRecord fault) {
-    Map<Keyword, Object> map = new LinkedHashMap<>();
-    map.put(Keyword.of("kind"), Keyword.of(fault.kind()));
-    map.put(Keyword.of("shape"), fault.shape());
-    map.put(Keyword.of("words"), fault.target());
-    map.put(Keyword.of("mechanism"), fault.mechanism());
-    map.put(Keyword.of("start-nanos"), fault.startNanos());
-    judged
-        .recorded()
-        .evidenceOf(fault)
-        .flatMap(InjectedFault::effectNanos)
-        .ifPresent(nanos -> map.put(Keyword.of("effect-nanos"), nanos));
-    map.put(Keyword.of("end-nanos"), fault.endNanos());
-    if (!fault.notReal().isEmpty()) {
-      map.put(Keyword.of("not-real"), fault.notReal());
-    }
-    return map;
+  private Map<?, ?> fault(FaultRecord fault) {
+    Optional<InjectedFault> injected = judged.recorded().evidenceOf(fault);
+    return EdnMap.EMPTY
+        .with("kind", Keyword.of(fault.kind()))
+        .with("shape", fault.shape())
+        .with("words", fault.target())
+        .with("mechanism", fault.mechanism())
+        .with("start-nanos", fault.startNanos())
+        .withOptional("effect-nanos", injected.flatMap(InjectedFault::effectNanos))
+        .with("end-nanos", fault.endNanos())
+        .withOptional("not-real", Optional.of(fault.notReal()).filter(it -> !it.isEmpty()))
+        .map();
   }
 }

@@ -131,7 +131,7 @@ public record RunResult(
   /** Adds the verdict and the notes to the EDN of a test or a crash test. */
   public EdnMap addTo(EdnMap results) {
     EdnMap head =
-        new EdnMap(Map.of())
+        EdnMap.EMPTY
             .with("partial?", verdict.kind() == VerdictKind.PARTIAL)
             .with("headline", verdict.headline())
             .with("lead", verdict.brief().lead())
@@ -230,11 +230,6 @@ public record RunResult(
       findings.add(
           finding(finding, findings.isEmpty() && results.validity() == Validity.INVALID, file));
     }
-    Map<String, Integer> faults = new TreeMap<>();
-    testedFaults(results)
-        .filter(fault -> !fault.has("not-real"))
-        .forEach(fault -> faults.merge(fault.text("kind"), 1, Integer::sum));
-    EdnMap exercised = results.nested("exercised");
     return new RunResult(
         file.endsWith(TEST_FILE) ? "test" : "crash-test",
         directory,
@@ -244,27 +239,32 @@ public record RunResult(
             ? results.nested("counterexample").text("sentence")
             : results.text("why"),
         findings,
-        new TestCoverage(
-            faults,
-            testedFaults(results)
-                .filter(fault -> fault.has("not-real"))
-                .map(fault -> new IneffectiveFault(fault.text("kind"), fault.text("words")))
-                .toList(),
-            results.texts("missed-events").size(),
-            results.nested("stats").number("ok-count"),
-            exercised.decimal("served-share"),
-            exercised.text("words")),
+        coverage(results),
         Map.of());
   }
 
-  /** The faults before the check of the quorums, during which no client works. */
-  private static Stream<EdnMap> testedFaults(EdnMap results) {
+  private static TestCoverage coverage(EdnMap results) {
+    Map<String, Integer> faults = new TreeMap<>();
+    List<IneffectiveFault> ineffective = new ArrayList<>();
     List<EdnMap> quorums = results.nested("replicas").maps("quorums");
-    return results.maps("nemesis").stream()
-        .filter(
-            it ->
-                quorums.isEmpty()
-                    || it.number("start-nanos") < quorums.getFirst().number("start-nanos"));
+    for (EdnMap fault : results.maps("nemesis")) {
+      if (!quorums.isEmpty()
+          && fault.number("start-nanos") >= quorums.getFirst().number("start-nanos")) {
+        continue; // No client works during the check of the quorums.
+      }
+      if (fault.has("not-real")) {
+        ineffective.add(new IneffectiveFault(fault.text("kind"), fault.text("words")));
+      } else {
+        faults.merge(fault.text("kind"), 1, Integer::sum);
+      }
+    }
+    return new TestCoverage(
+        faults,
+        List.copyOf(ineffective),
+        results.texts("missed-events").size(),
+        results.nested("stats").number("ok-count"),
+        results.nested("exercised").decimal("served-share"),
+        results.nested("exercised").text("words"));
   }
 
   /** Earlier releases stored the text of the verdict only as the summary. */

@@ -1,5 +1,8 @@
 package ariadne.chaos.results;
 
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+
 import ariadne.chaos.analysis.ChainDump;
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.RecordedTest;
@@ -13,7 +16,6 @@ import ariadne.chaos.report.RunReport;
 import ariadne.checker.CheckSettings;
 import ariadne.checker.checks.NodeChain;
 import ariadne.checker.edn.Edn;
-import ariadne.checker.edn.Keyword;
 import ariadne.checker.history.History;
 import ariadne.checker.history.HistoryWriter;
 import ariadne.checker.model.SequentialModel;
@@ -22,11 +24,9 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.LocalDateTime;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.IORunnable;
 
@@ -40,28 +40,28 @@ public record TestFiles(TestSpec plan, StoreDirectory store) {
 
   /** Writes all options before the test. */
   public void write(LocalDateTime now, LabFactory lab) throws IOException {
-    Map<Keyword, Object> map = new LinkedHashMap<>();
-    map.put(Keyword.of("name"), plan.testName());
-    map.put(Keyword.of("start-time"), now.toString());
-    map.put(Keyword.of("workload"), plan.workload());
-    map.put(Keyword.of("nodes"), lab.opener().names(plan.nodes()));
-    map.put(Keyword.of("concurrency"), (long) plan.concurrency());
-    map.put(Keyword.of("rate"), plan.rate());
-    map.put(Keyword.of("time-limit"), (long) plan.timeLimitSeconds());
-    map.put(Keyword.of("nemesis"), plan.aimedNemeses());
-    map.put(Keyword.of("spare-majority"), plan.sparesMajority());
-    map.put(Keyword.of("seed"), plan.seed());
-    map.put(Keyword.of("snapshot-blocks"), (long) plan.snapshotBlocks());
-    map.put(Keyword.of("level"), plan.level().label());
-    map.put(Keyword.of("lab"), lab.name());
-    map.put(Keyword.of("mutant"), plan.mutant().isEmpty() ? null : plan.mutant());
-    map.put(Keyword.of("command"), plan.command());
-    map.put(Keyword.of("target"), folder());
-    map.put(Keyword.of("options"), plan.options());
-    map.put(
-        Keyword.of("served"),
-        plan.contract().minAvailablePercent().map(BigDecimal::doubleValue).orElse(null));
-    Files.writeString(store.file(StoredSettings.FILE), Edn.pretty(map) + "\n");
+    Optional<Double> served = plan.contract().minAvailablePercent().map(BigDecimal::doubleValue);
+    EdnMap settings =
+        EdnMap.EMPTY
+            .with("name", plan.testName())
+            .with("start-time", now.toString())
+            .with("workload", plan.workload())
+            .with("nodes", lab.opener().names(plan.nodes()))
+            .with("concurrency", (long) plan.concurrency())
+            .with("rate", plan.rate())
+            .with("time-limit", (long) plan.timeLimitSeconds())
+            .with("nemesis", plan.aimedNemeses())
+            .with("spare-majority", plan.sparesMajority())
+            .with("seed", plan.seed())
+            .with("snapshot-blocks", (long) plan.snapshotBlocks())
+            .with("level", plan.level().label())
+            .with("lab", lab.name())
+            .with("mutant", plan.mutant().isEmpty() ? null : plan.mutant())
+            .with("command", plan.command())
+            .with("target", folder())
+            .with("options", plan.options())
+            .with("served", served.orElse(null));
+    Files.writeString(store.file(StoredSettings.FILE), Edn.pretty(settings.map()) + "\n");
   }
 
   /** The folder of the tested programs, as it is found from anywhere; empty if there is none. */
@@ -141,11 +141,8 @@ public record TestFiles(TestSpec plan, StoreDirectory store) {
       throws IOException {
     TestSummary summary = new TestSummary(judged);
     List<RunNote> notes = Stream.concat(earlier.stream(), summary.roundNotes().stream()).toList();
-    Files.writeString(
-        store.file(ROUNDS),
-        RunNotes.addTo(new EdnMap(new ResultsMap(judged, summary).round(workloads)), notes) + "\n",
-        StandardOpenOption.CREATE,
-        StandardOpenOption.APPEND);
+    EdnMap line = RunNotes.addTo(new ResultsMap(judged, summary).round(workloads), notes);
+    Files.writeString(store.file(ROUNDS), line + "\n", CREATE, APPEND);
   }
 
   /** Writes the checker with the history inside, for whoever gets the folder and has no Ariadne. */

@@ -86,12 +86,9 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
     }
     duplicates(result.workload().model()).ifPresent(gaps::add);
     gaps.addAll(operations(result));
-    List<String> unchecked =
-        new ReplicaSummary(
-                result.recorded().replicas(),
-                plan.contract().roles(result.test().nodes()).clientNodes())
-            .unchecked();
     ReplicaChecks checks = result.recorded().replicas();
+    List<String> clientNodes = plan.contract().roles(result.test().nodes()).clientNodes();
+    List<String> unchecked = new ReplicaSummary(checks, clientNodes).unchecked();
     if (checks.rotation().isEmpty() && checks.copies().isEmpty()) {
       if (plan.pace().isReactive() && !plan.isOwnDatabase()) {
         gaps.add("replicas that only forward requests");
@@ -195,14 +192,8 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
     String named = plan.target().folder().property("nemesis", FaultKind.PARTITION.label());
     try {
       List<String> faults = FailoverDefaults.faults(plan.contract(), List.of(named.split(",")));
-      return SpecRules.checked(
-              plan.with(
-                  it -> {
-                    it.pace = FaultPace.FAILOVER;
-                    it.schedule = "";
-                    it.nemeses = faults;
-                  }))
-          .pacesFailovers();
+      TestSpec paced = plan.with(it -> it.pace = FaultPace.FAILOVER).with(it -> it.schedule = "");
+      return SpecRules.checked(paced.with(it -> it.nemeses = faults)).pacesFailovers();
     } catch (BadInput | IllegalArgumentException e) {
       return false;
     }

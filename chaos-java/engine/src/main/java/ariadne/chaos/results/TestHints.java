@@ -12,6 +12,7 @@ import ariadne.chaos.verdict.FindingTags;
 import ariadne.chaos.verdict.FindingType;
 import ariadne.chaos.verdict.TestFinding;
 import ariadne.chaos.verdict.TestFinding.HistoryBasis;
+import ariadne.checker.model.Call;
 import ariadne.checker.model.SequentialModel;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Counterexample.AnomalyKind;
@@ -59,19 +60,17 @@ record TestHints(JudgedTest result, TestSummary summary) {
   /** A shard knows nothing of the keys of the others, so no node has a whole copy. */
   private boolean mayBeSharded() {
     List<ReplicaChecks.ComparedCopy> copies = result.recorded().replicas().copies();
+    long finalNanos = result.recorded().finalReads().startNanos();
     return hasDivergedCopy()
         && copies.size() > 1
         && copies.stream().noneMatch(it -> it.state() == CopyState.EQUAL)
         && counterexamples()
-            .allMatch(
-                it ->
-                    it.culprit() != null
-                        && it.culprit().invokedNanos()
-                            >= result.recorded().finalReads().startNanos()
-                        && isAbsent(it.culprit().completion().value()));
+            .map(Counterexample::culprit)
+            .allMatch(it -> it != null && it.invokedNanos() >= finalNanos && isAbsent(it));
   }
 
-  private static boolean isAbsent(Object value) {
+  private static boolean isAbsent(Call read) {
+    Object value = read.completion().value();
     return value == null || value instanceof Collection<?> elements && elements.isEmpty();
   }
 

@@ -21,14 +21,13 @@ import ariadne.checker.CheckerRemark;
 import ariadne.checker.OperationCounts;
 import ariadne.checker.history.OpType;
 import ariadne.faults.FaultKind;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The statistics of a test, and the notes that qualify its verdict. */
 record TestNotes(JudgedTest result, TestSummary summary) {
@@ -43,11 +42,9 @@ record TestNotes(JudgedTest result, TestSummary summary) {
     List<RunNote> notes = new ArrayList<>(statistics());
     notes.addAll(earlier);
     if (!result.hasObstacle(ObstacleKind.MISSED_EVENT)) {
-      result
-          .recorded()
-          .nemesis()
-          .missedEvents()
-          .forEach(it -> notes.add(NoteKind.WARNING.note("event", it)));
+      for (String event : result.recorded().nemesis().missedEvents()) {
+        notes.add(NoteKind.WARNING.note("event", event));
+      }
     }
     notes.addAll(qualifiers(summary.gaps().untested(result)));
     return notes.stream().distinct().map(this::ranked).toList();
@@ -85,9 +82,9 @@ record TestNotes(JudgedTest result, TestSummary summary) {
         statistic("operations", operations(), passed() ? NotePriority.VERBOSE : NotePriority.HIGH));
     notes.add(statistic("faults", faults.faults(), NotePriority.LOW));
     notes.add(statistic("scenarios", passed() ? faults.scenarios() : "", NotePriority.HIGH));
-    notes.add(statistic("failover", faults.failovers().orElse(""), NotePriority.HIGH));
-    notes.add(statistic("late", faults.lateMessages().orElse(""), NotePriority.LOW));
-    notes.add(statistic("freezes", faults.freezes().orElse(""), NotePriority.VERBOSE));
+    notes.add(statistic("failover", faults.failovers(), NotePriority.HIGH));
+    notes.add(statistic("late", faults.lateMessages(), NotePriority.LOW));
+    notes.add(statistic("freezes", faults.freezes(), NotePriority.VERBOSE));
     notes.add(statistic("exercised", exercise.events(), NotePriority.VERBOSE));
     String longest = ReportFormatter.time(result.test().unavailable().lengthNanos(), 1);
     String resolution =
@@ -103,30 +100,18 @@ record TestNotes(JudgedTest result, TestSummary summary) {
           ofAvailability.note(
               "available", exercise.served() + "; longest outage " + longest + resolution));
     }
-    notes.add(
-        ofAvailability
-            .note(
-                "outages",
-                exercise.silences().stream().map(Silence::detail).collect(Collectors.joining("; ")))
-            .with(NotePriority.LOW));
-    notes.add(statistic("--served", judgedAvailability().orElse(""), NotePriority.HIGH));
+    List<String> outages = exercise.silences().stream().map(Silence::detail).toList();
+    notes.add(ofAvailability.note("outages", String.join("; ", outages)).with(NotePriority.LOW));
+    notes.add(statistic("--served", judgedAvailability(), NotePriority.HIGH));
     // Errors are normal under faults, so they are listed only if they weaken the verdict.
     if (!passed() || !summary.warning().isEmpty() || summary.faultCounts().isEmpty()) {
-      summary
-          .errors()
-          .lines()
-          .forEach(
-              it ->
-                  notes.add(
-                      ofAvailability
-                          .note("errors", it)
-                          .with(passed() ? NotePriority.LOW : NotePriority.HIGH)));
+      NotePriority priority = passed() ? NotePriority.LOW : NotePriority.HIGH;
+      for (String line : summary.errors().lines()) {
+        notes.add(ofAvailability.note("errors", line).with(priority));
+      }
     }
-    notes.add(
-        statistic(
-            "events",
-            new EventCoverage(result.recorded().cluster().events()).sentence().orElse(""),
-            NotePriority.LOW));
+    EventCoverage events = new EventCoverage(result.recorded().cluster().events());
+    notes.add(statistic("events", events.sentence().orElse(""), NotePriority.LOW));
     return notes.stream().filter(it -> !it.text().isEmpty()).toList();
   }
 
@@ -167,13 +152,11 @@ record TestNotes(JudgedTest result, TestSummary summary) {
     int limit = result.plan().timeLimitSeconds();
     String after = String.format(Locale.ROOT, "after %.1f of %d s", nanos / 1e9, limit);
     if (result.recorded().stoppedEarly()) {
-      return Optional.of(
-          NoteKind.NOT_TESTED.note(
-              "ended early",
-              after
-                  + (result.recorded().skippedFinalReads()
-                      ? ", without recovery checks and final reads"
-                      : ", at the first failure")));
+      String how =
+          result.recorded().skippedFinalReads()
+              ? ", without recovery checks and final reads"
+              : ", at the first failure";
+      return Optional.of(NoteKind.NOT_TESTED.note("ended early", after + how));
     } else if (nanos < limit * 1_000_000_000L) {
       return Optional.of(NoteKind.WARNING.note("ended early", after));
     }
@@ -207,7 +190,8 @@ record TestNotes(JudgedTest result, TestSummary summary) {
           .map(
               it ->
                   result.text().outage(it)
-                      + ". That is most of what it owed while no fault was active on it and its peers answered")
+                      + ". That is most of what it owed while no fault was active on it and its"
+                      + " peers answered")
           .forEach(warnings::add);
     }
     return warnings;
@@ -262,21 +246,14 @@ record TestNotes(JudgedTest result, TestSummary summary) {
         all.info());
   }
 
-  private Optional<String> judgedAvailability() {
-    return result
-        .plan()
-        .contract()
-        .minAvailablePercent()
-        .flatMap(
-            required ->
-                result
-                    .evidence()
-                    .availability()
-                    .percentWithQuorum()
-                    .map(
-                        percent ->
-                            "available %s %% of the time with a quorum; %s %% required"
-                                .formatted(percent.toPlainString(), required.toPlainString())));
+  private String judgedAvailability() {
+    Optional<BigDecimal> required = result.plan().contract().minAvailablePercent();
+    Optional<BigDecimal> percent = result.evidence().availability().percentWithQuorum();
+    if (required.isEmpty() || percent.isEmpty()) {
+      return "";
+    }
+    return "available %s %% of the time with a quorum; %s %% required"
+        .formatted(percent.get().toPlainString(), required.get().toPlainString());
   }
 
   /** Why the power cuts had no effect, if none had one. */
@@ -299,46 +276,35 @@ record TestNotes(JudgedTest result, TestSummary summary) {
             .toList();
     // A node that fails its own probes also fails those of the keys.
     boolean areOfKeys = failed.stream().noneMatch(it -> it.key().isEmpty());
-    Map<String, List<RecordedRequest>> byKind =
-        failed.stream()
-            .filter(it -> areOfKeys || it.key().isEmpty())
-            .collect(
-                Collectors.groupingBy(
-                    RecordedRequest::kind, LinkedHashMap::new, Collectors.toList()));
-    Stream<String> lag =
-        Stream.of(result.plan().contract().mayLagSeconds())
-            .filter(seconds -> seconds > 0)
-            .map(
-                seconds ->
-                    (result.recorded().skippedFinalReads()
-                            ? "reads may be stale"
-                            : "only the final reads must be up to date")
-                        + " (may-lag="
-                        + seconds
-                        + ")");
-    Stream<String> roles =
-        byKind.entrySet().stream()
-            .map(
-                it ->
-                    String.format(
-                        "not every node must accept %s %s: %s failed that probe before the faults"
-                            + " (%s)",
-                        it.getKey().matches("[aeio].*") ? "an" : "a",
-                        it.getKey(),
-                        it.getValue().stream()
-                            .map(RecordedRequest::asked)
-                            .distinct()
-                            .collect(Collectors.joining(", ")),
-                        ClientErrors.quoted(it.getValue().getFirst().error())));
-    Stream<String> local =
-        result.recorded().replicas().copies().stream()
-            .filter(
-                copy -> copy.state() == ReplicaChecks.CopyState.EQUAL && result.plan().nodes() > 1)
-            .limit(1)
-            .map(
-                copy ->
-                    "each node answers --local-read from its own copy; the lab cannot see"
-                        + " whether it forwards that request");
-    return Stream.of(lag, roles, local).flatMap(it -> it).toList();
+    Map<String, List<RecordedRequest>> byKind = new LinkedHashMap<>();
+    failed.stream()
+        .filter(it -> areOfKeys || it.key().isEmpty())
+        .forEach(it -> byKind.computeIfAbsent(it.kind(), kind -> new ArrayList<>()).add(it));
+    List<String> assumptions = new ArrayList<>();
+    int lag = result.plan().contract().mayLagSeconds();
+    if (lag > 0) {
+      String stale =
+          result.recorded().skippedFinalReads()
+              ? "reads may be stale"
+              : "only the final reads must be up to date";
+      assumptions.add(stale + " (may-lag=" + lag + ")");
+    }
+    byKind.forEach((kind, probes) -> assumptions.add(exemption(kind, probes)));
+    List<ReplicaChecks.ComparedCopy> copies = result.recorded().replicas().copies();
+    if (result.plan().nodes() > 1
+        && copies.stream().anyMatch(it -> it.state() == ReplicaChecks.CopyState.EQUAL)) {
+      assumptions.add(
+          "each node answers --local-read from its own copy; the lab cannot see whether it"
+              + " forwards that request");
+    }
+    return assumptions;
+  }
+
+  private static String exemption(String kind, List<RecordedRequest> failed) {
+    String article = kind.matches("[aeio].*") ? "an" : "a";
+    List<String> nodes = failed.stream().map(RecordedRequest::asked).distinct().toList();
+    String error = ClientErrors.quoted(failed.getFirst().error());
+    return "not every node must accept %s %s: %s failed that probe before the faults (%s)"
+        .formatted(article, kind, String.join(", ", nodes), error);
   }
 }

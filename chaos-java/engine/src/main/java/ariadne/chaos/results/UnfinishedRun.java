@@ -11,6 +11,7 @@ import ariadne.chaos.results.RunResult.StoredFinding;
 import ariadne.command.Main;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -117,20 +118,16 @@ public final class UnfinishedRun {
   }
 
   static EdnMap edn(RunResult result) {
-    List<Object> findings =
-        result.findings().stream()
-            .<Object>map(
-                it ->
-                    new EdnMap(Map.of())
-                        .with("standing", EdnRecords.keyword(it.standing()))
-                        .with("tags", it.tags())
-                        .with("title", it.title())
-                        .with("sentence", it.sentence())
-                        .map())
-            .toList();
-    return result
-        .addTo(new EdnMap(Map.of()))
-        .with("why", result.reason())
-        .with("findings", findings);
+    List<Object> findings = new ArrayList<>();
+    for (StoredFinding finding : result.findings()) {
+      findings.add(
+          EdnMap.EMPTY
+              .with("standing", EdnRecords.keyword(finding.standing()))
+              .with("tags", finding.tags())
+              .with("title", finding.title())
+              .with("sentence", finding.sentence())
+              .map());
+    }
+    return result.addTo(EdnMap.EMPTY).with("why", result.reason()).with("findings", findings);
   }
 }

@@ -11,10 +11,13 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A stored EDN map with keywords as keys. A missing or mistyped value reads as empty, or as 0. */
 public record EdnMap(Map<?, ?> map) {
+  public static final EdnMap EMPTY = new EdnMap(Map.of());
+
   /**
    * Reads a file with one map.
    *
@@ -41,6 +44,11 @@ public record EdnMap(Map<?, ?> map) {
     Map<Object, Object> copy = new LinkedHashMap<>(map);
     copy.put(Keyword.of(key), value);
     return new EdnMap(copy);
+  }
+
+  /** A copy with one more entry, if the value is present. */
+  public EdnMap withOptional(String key, Optional<?> value) {
+    return value.map(it -> with(key, it)).orElse(this);
   }
 
   /** The EDN value; null if there is none. */

@@ -1,6 +1,7 @@
 package ariadne.chaos.verdict;
 
 import ariadne.chaos.evidence.Evidence;
+import ariadne.chaos.evidence.NodeFailure;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.RecordedRequest;
 import ariadne.chaos.verdict.TestFinding.ExitBasis;
@@ -51,22 +52,17 @@ public final class FindingGroup {
                   ? LOST_WRITES
                   : ofAnomaly(history.check().anomaly());
           case ExitBasis exit -> exit.run().reason();
-          case ProbeBasis probe ->
-              probe
-                  .failure()
-                  .request()
-                  .map(RecordedRequest::error)
-                  .or(
-                      () ->
-                          evidence
-                              .runAt(probe.failure().node(), finding.nanos())
-                              .map(NodeRun::reason))
-                  .orElse("");
+          case ProbeBasis probe -> reason(probe.failure(), finding.nanos(), evidence);
           case QuoteBasis quote -> quote.text();
           default -> "";
         };
     return (said.isEmpty() ? finding.type().label() : generalized(said))
         + (finding.standing() == Standing.ALLOWED ? ALLOWED : "");
+  }
+
+  private static String reason(NodeFailure failure, long nanos, Evidence evidence) {
+    Optional<String> logged = evidence.runAt(failure.node(), nanos).map(NodeRun::reason);
+    return failure.request().map(RecordedRequest::error).or(() -> logged).orElse("");
   }
 
   /** Today's name for a stored group, given the stored title of its finding. */
@@ -115,12 +111,8 @@ public final class FindingGroup {
   }
 
   static String generalized(String text) {
-    String general =
-        VARIABLE
-            .matcher(
-                NODE.matcher(MESSAGE.matcher(FindingText.plain(text)).replaceAll("$1=$2"))
-                    .replaceAll("a node"))
-            .replaceAll("#");
+    String unquoted = MESSAGE.matcher(FindingText.plain(text)).replaceAll("$1=$2");
+    String general = VARIABLE.matcher(NODE.matcher(unquoted).replaceAll("a node")).replaceAll("#");
     return general.length() <= MAX_CHARS ? general : general.substring(0, MAX_CHARS) + "...";
   }
 }

@@ -161,26 +161,23 @@ public record FindingText(Evidence evidence, Contract contract) {
             : format(
                 "The final reads lacked %,d acknowledged %s at first, and showed them later. ",
                 reappeared, lost.what());
-    String promise =
-        basis
-            .lostBeyondContract()
-            .map(
-                beyond ->
-                    beyond == 0
-                        ? ", which its settings allow when the power fails"
-                        : (beyond == count ? "" : format(", %,d of them", beyond))
-                            + " though its settings promise to keep them")
-            .orElse("");
+    String promise = basis.lostBeyondContract().map(beyond -> promise(beyond, count)).orElse("");
     boolean showsOtherAnomaly =
         finding.type() != FindingType.LOST_WRITES
             && basis.lostBeyondContract().equals(Optional.of(0L))
             && !basis.check().equals(evidence.history().whole());
+    String gone = "%,d of %,d acknowledged %s are gone%s. ";
     return count == 0 || showsOtherAnomaly
         ? late
-        : format(
-                "%,d of %,d acknowledged %s are gone%s. ",
-                count, lost.outOf(), lost.what(), promise)
-            + late;
+        : format(gone, count, lost.outOf(), lost.what(), promise) + late;
+  }
+
+  private static String promise(long beyondContract, int lost) {
+    if (beyondContract == 0) {
+      return ", which its settings allow when the power fails";
+    }
+    String part = beyondContract == lost ? "" : format(", %,d of them", beyondContract);
+    return part + " though its settings promise to keep them";
   }
 
   private String exit(TestFinding finding, NodeRun run) {
@@ -234,12 +231,8 @@ public record FindingText(Evidence evidence, Contract contract) {
   }
 
   private static String timing(InjectedFault fault, long nanos) {
-    return (nanos <= fault.endNanos() ? ", during " : ", after ")
-        + "the fault "
-        + fault.kind().label()
-        + " ("
-        + fault.description()
-        + ")";
+    String when = nanos <= fault.endNanos() ? "during" : "after";
+    return format(", %s the fault %s (%s)", when, fault.kind().label(), fault.description());
   }
 
   /** How a process ended, as {@code SIGABRT} or {@code code 3}. */
@@ -314,14 +307,11 @@ public record FindingText(Evidence evidence, Contract contract) {
   }
 
   private String damageRemark(TestFinding finding, ProbeBasis basis) {
+    String remark = " The fault %s (%s) may have destroyed the data that it needs.";
     return basis
         .damage()
         .filter(it -> finding.standing() == Standing.SUSPECTED || basis.failure().isShared())
-        .map(
-            it ->
-                format(
-                    " The fault %s (%s) may have destroyed the data that it needs.",
-                    it.kind().label(), it.description()))
+        .map(it -> format(remark, it.kind().label(), it.description()))
         .orElse("");
   }
 
@@ -401,11 +391,10 @@ public record FindingText(Evidence evidence, Contract contract) {
 
   private String availability(BigDecimal percent) {
     String silence = evidence.availability().longestSilence();
-    return "The database was available only "
-        + percent.toPlainString()
-        + " % of the time with a quorum; --served requires "
-        + contract.minAvailablePercent().orElseThrow().toPlainString()
-        + " %."
+    BigDecimal required = contract.minAvailablePercent().orElseThrow();
+    String text =
+        "The database was available only %s %% of the time with a quorum; --served requires %s %%.";
+    return format(text, percent.toPlainString(), required.toPlainString())
         + (silence.isEmpty() ? "" : " " + capitalized(silence) + ".");
   }
 
@@ -417,15 +406,12 @@ public record FindingText(Evidence evidence, Contract contract) {
       return "";
     }
     Declaration declaration = finding.declaration().orElseThrow();
-    return finding.standing() == Standing.ALLOWED
-        ? " Its settings allow that: " + declaration.line() + "."
-        : " If that is intended, declare it: "
-            + declaration.line()
-            + " in target.properties"
-            + (declaration.role().isEmpty()
-                ? ", or --" + declaration.key().label() + " " + declaration.value()
-                : "")
-            + ".";
+    if (finding.standing() == Standing.ALLOWED) {
+      return " Its settings allow that: " + declaration.line() + ".";
+    }
+    String option = ", or --" + declaration.key().label() + " " + declaration.value();
+    String where = " in target.properties" + (declaration.role().isEmpty() ? option : "");
+    return " If that is intended, declare it: " + declaration.line() + where + ".";
   }
 
   /** The text with a capital at its beginning. */
@@ -466,16 +452,17 @@ public record FindingText(Evidence evidence, Contract contract) {
    * because an earlier one may have logged the trouble.
    */
   public List<String> log(TestFinding finding, int maxLines) {
-    Optional<FatalTrace> trace = run(finding).flatMap(NodeRun::fatalTrace);
+    if (run(finding).isEmpty()) {
+      return List.of();
+    }
+    NodeRun last = run(finding).orElseThrow();
+    Optional<FatalTrace> trace = last.fatalTrace();
     if (trace.isPresent()) {
       return trace.orElseThrow().lines().stream().limit(maxLines).map(FindingText::plain).toList();
     }
     List<String> lines =
-        run(finding).stream()
-            .flatMap(
-                last ->
-                    evidence.runsOf(last.node()).stream()
-                        .filter(run -> run.startNanos() <= last.startNanos()))
+        evidence.runsOf(last.node()).stream()
+            .filter(run -> run.startNanos() <= last.startNanos())
             .map(NodeRun::lastLines)
             .distinct() // The processes of a remote node share one excerpt.
             .flatMap(List::stream)

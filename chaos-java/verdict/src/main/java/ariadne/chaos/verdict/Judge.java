@@ -18,6 +18,7 @@ import ariadne.chaos.verdict.TestFinding.QuoteBasis;
 import ariadne.chaos.verdict.TestFinding.ShareBasis;
 import ariadne.chaos.verdict.TestFinding.TallyBasis;
 import ariadne.faults.FaultKind;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -48,18 +49,10 @@ public final class Judge {
         .filter(exit -> ofRecovery.stream().noneMatch(recovery -> covers(recovery, exit)))
         .forEach(all::add);
     history(evidence, contract).ifPresent(all::add);
-    evidence
-        .history()
-        .otherAnomalies()
-        .orElse(List.of())
-        .forEach(
-            check ->
-                all.add(
-                    TestFinding.of(
-                        FindingType.INVALID_HISTORY,
-                        List.of(),
-                        check.failedNanos(),
-                        new HistoryBasis(check, Optional.empty()))));
+    for (HistoryCheck check : evidence.history().otherAnomalies().orElse(List.of())) {
+      HistoryBasis basis = new HistoryBasis(check, Optional.empty());
+      all.add(TestFinding.of(FindingType.INVALID_HISTORY, List.of(), check.failedNanos(), basis));
+    }
     all.addAll(quotes(evidence));
     availability(evidence, contract).ifPresent(all::add);
     evidence
@@ -67,8 +60,7 @@ public final class Judge {
         .requests()
         .filter(it -> (double) it.ok() / it.total() < contract.minSuccessShare())
         .filter(it -> validity(evidence, all) == Validity.VALID) // It overrides no other verdict.
-        .map(TallyBasis::new)
-        .map(it -> TestFinding.of(FindingType.LOW_AVAILABILITY, List.of(), Long.MAX_VALUE, it))
+        .map(it -> TestFinding.untimed(FindingType.LOW_AVAILABILITY, new TallyBasis(it)))
         .ifPresent(all::add);
     return all.stream()
         .map(finding -> underClockSkew(finding, evidence, contract))
@@ -163,40 +155,23 @@ public final class Judge {
             List.of(),
             check.failedNanos(),
             new HistoryBasis(check, cuts.all().isEmpty() ? Optional.empty() : Optional.of(beyond)));
-    if (check.doubt().isPresent() && !isAllowed) {
-      return Optional.of(finding.suspected());
+    if (isAllowed) {
+      return Optional.of(finding.allowedBy(excuse.get().contract().declared(ContractKey.MAY_LOSE)));
     }
-    return Optional.of(
-        isAllowed
-            ? finding.allowedBy(excuse.get().contract().declared(ContractKey.MAY_LOSE))
-            : finding);
+    return Optional.of(check.doubt().isPresent() ? finding.suspected() : finding);
   }
 
   private static Optional<TestFinding> availability(Evidence evidence, Contract contract) {
-    if (!evidence.host().labFailure().isEmpty()) {
+    Optional<BigDecimal> percent = evidence.availability().percentWithQuorum();
+    Optional<BigDecimal> required = contract.minAvailablePercent();
+    boolean isLow =
+        percent.isPresent() && required.isPresent() && percent.get().compareTo(required.get()) < 0;
+    if (!isLow || !evidence.host().labFailure().isEmpty()) {
       return Optional.empty();
     }
-    return evidence
-        .availability()
-        .percentWithQuorum()
-        .filter(
-            percent ->
-                contract
-                    .minAvailablePercent()
-                    .filter(min -> percent.compareTo(min) < 0)
-                    .isPresent())
-        .map(
-            percent ->
-                TestFinding.of(
-                    FindingType.LOW_AVAILABILITY,
-                    List.of(),
-                    Long.MAX_VALUE,
-                    new ShareBasis(percent)))
-        .map(
-            it ->
-                evidence.availability().mayReach(contract.minAvailablePercent().orElseThrow())
-                    ? it.suspected()
-                    : it);
+    TestFinding low =
+        TestFinding.untimed(FindingType.LOW_AVAILABILITY, new ShareBasis(percent.get()));
+    return Optional.of(evidence.availability().mayReach(required.get()) ? low.suspected() : low);
   }
 
   /** What a wrong clock has broken may stay broken, so this excuse has a start and no end. */
@@ -247,18 +222,12 @@ public final class Judge {
   private static List<TestFinding> quotes(Evidence evidence) {
     List<TestFinding> all = new ArrayList<>();
     for (String text : evidence.history().brokenInvariants().stream().limit(1).toList()) {
-      all.add(
-          TestFinding.of(
-              FindingType.BROKEN_INVARIANT, List.of(), Long.MAX_VALUE, new QuoteBasis(text)));
+      all.add(TestFinding.untimed(FindingType.BROKEN_INVARIANT, new QuoteBasis(text)));
     }
     for (Evidence.LoggedCrash crash : evidence.loggedCrashes()) {
       long nanos = crash.nanos().orElse(Long.MAX_VALUE);
-      all.add(
-          TestFinding.of(
-              FindingType.LOGGED_CRASH,
-              List.of(crash.node()),
-              nanos,
-              new QuoteBasis(crash.line())));
+      QuoteBasis line = new QuoteBasis(crash.line());
+      all.add(TestFinding.of(FindingType.LOGGED_CRASH, List.of(crash.node()), nanos, line));
     }
     return all;
   }

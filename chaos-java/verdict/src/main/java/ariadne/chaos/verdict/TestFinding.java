@@ -78,6 +78,11 @@ public record TestFinding(
         type, type.standing(), nodes, nanos, basis, Optional.empty(), Optional.empty());
   }
 
+  /** A finding about the whole test, which has no node and no time. */
+  static TestFinding untimed(FindingType type, FindingBasis basis) {
+    return of(type, List.of(), Long.MAX_VALUE, basis);
+  }
+
   /** The same finding about a history, with another proof. */
   public TestFinding explainedBy(String explanation) {
     HistoryBasis old = (HistoryBasis) basis;
