@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -170,13 +171,10 @@ final class Absences {
   }
 
   private Set<AnsweredCall> repeated(Stream<AnsweredCall> reads) {
-    return reads
-        .filter(it -> !isRefuted(it))
-        .collect(
-            Collectors.groupingBy(
-                it -> Arrays.asList(it.invocation().key(), storedBefore(it).size())))
-        .values()
-        .stream()
+    Function<AnsweredCall, List<Object>> keyAndValues =
+        it -> Arrays.asList(it.invocation().key(), storedBefore(it).size());
+    var groups = reads.filter(it -> !isRefuted(it)).collect(Collectors.groupingBy(keyAndValues));
+    return groups.values().stream()
         .filter(this::isRepeated)
         .flatMap(List::stream)
         .collect(Collectors.toSet());

@@ -46,13 +46,11 @@ public record ClientFailures(List<Op> unexplained, List<Op> nearFaults) {
         long lastOkNanos =
             lastOkOfProcess.getOrDefault(op.process(), lastOkOfNode.getOrDefault(op.node(), 0L));
         boolean isEmpty =
-            test.answers()
-                .of(op)
-                .filter(
+            test.answers().of(op).stream()
+                .anyMatch(
                     it ->
                         it.meaning() == AnswerMeaning.EMPTY
-                            && !test.answers().isGivenWithoutNode(it))
-                .isPresent();
+                            && !test.answers().isGivenWithoutNode(it));
         long sinceNanos = op.isLastRead() || isEmpty ? op.timeNanos() : lastOkNanos - GRACE_NANOS;
         boolean isNearFault =
             faults.stream()

@@ -84,16 +84,11 @@ final class CoverageObstacles {
 
   /** Empty if the round injected no fault of this kind. */
   private Optional<String> whyIdle(FaultKind kind) {
+    String advice = FindingText.capitalized(EffectRule.of(kind).advice());
     return injected().stream()
         .filter(fault -> fault.kind().equals(kind.label()))
         .findFirst()
-        .map(
-            fault ->
-                "no %s fault took effect (%s). %s"
-                    .formatted(
-                        kind.label(),
-                        fault.notReal(),
-                        FindingText.capitalized(EffectRule.of(kind).advice())));
+        .map(it -> "no %s fault took effect (%s). %s".formatted(it.kind(), it.notReal(), advice));
   }
 
   private String notInjected(List<String> kinds) {
@@ -156,12 +151,10 @@ final class CoverageObstacles {
     if (plan.concurrency() < plan.clientNodes() || !coverage.idleNodes().isEmpty()) {
       return; // Clients that take turns wait for each other.
     }
+    RecordedTest seen = test.recorded();
+    double rate = plan.rate() / plan.clientNodes();
     List<String> unasked =
-        coverage.unaskedInCuts(
-            test.recorded().ops(),
-            test.recorded().faults(),
-            test.test().workedNanos(),
-            plan.rate() / plan.clientNodes());
+        coverage.unaskedInCuts(seen.ops(), seen.faults(), seen.test().workedNanos(), rate);
     if (!unasked.isEmpty()) {
       add(
           ObstacleKind.NODE_WITHOUT_REQUESTS,

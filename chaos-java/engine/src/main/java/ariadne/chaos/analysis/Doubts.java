@@ -119,10 +119,8 @@ public final class Doubts {
 
   private static boolean wasDown(List<NodeRun> runs, AnsweredCall call) {
     return IntStream.range(1, runs.size())
-        .anyMatch(
-            i ->
-                runs.get(i - 1).endNanos() < call.startNanos()
-                    && call.endNanos() < runs.get(i).startNanos());
+        .filter(i -> runs.get(i - 1).endNanos() < call.startNanos())
+        .anyMatch(i -> call.endNanos() < runs.get(i).startNanos());
   }
 
   private boolean isClear(AnsweredCall call) {

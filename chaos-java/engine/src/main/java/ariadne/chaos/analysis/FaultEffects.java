@@ -28,14 +28,11 @@ public record FaultEffects(List<NodeRun> runs, LinkEffects links) {
   /** The fault with its intervals; empty if it held on none of its nodes. */
   public Optional<InjectedFault> evidence(OccurredFault fault) {
     List<FaultSpan> spans = spans(fault);
+    List<String> held = spans.stream().map(FaultSpan::node).toList();
     return fault
         .injected()
         .filter(it -> isOfLinks(fault) || !spans.isEmpty() || it.nodes().isEmpty())
-        .map(
-            it ->
-                it.holding(
-                    isOfLinks(fault) ? it.nodes() : spans.stream().map(FaultSpan::node).toList(),
-                    spans));
+        .map(it -> it.holding(isOfLinks(fault) ? it.nodes() : held, spans));
   }
 
   /** The fault as the report has it. */
@@ -115,13 +112,12 @@ public record FaultEffects(List<NodeRun> runs, LinkEffects links) {
 
   /** The leaks that count. A node that answers after a restart says nothing about its pause. */
   public List<FaultLeak> leaks(OccurredFault fault) {
-    return fault.leaks().stream()
-        .filter(
-            leak ->
-                fault.kind() != FaultKind.PAUSE
-                    || processEndNanos(leak.node(), fault.planned().startNanos()) - KILL_NANOS
-                        > leak.nanos())
-        .toList();
+    long startNanos = fault.planned().startNanos();
+    return fault.kind() != FaultKind.PAUSE
+        ? fault.leaks()
+        : fault.leaks().stream()
+            .filter(it -> processEndNanos(it.node(), startNanos) - KILL_NANOS > it.nanos())
+            .toList();
   }
 
   private static boolean isOfLinks(OccurredFault fault) {

@@ -66,18 +66,13 @@ public record JudgedTest(
   /** Checks the history, completes the evidence, and has it judged. */
   public static JudgedTest of(
       TestSpec plan, RecordedTest recorded, Workload workload, Path directory) throws IOException {
-    HistoryChecks checks =
-        HistoryChecks.of(
-            TestAnalyzer.analyze(
-                checkedOps(plan, recorded, workload),
-                workload.model(),
-                recorded.chains(),
-                recorded.test().samples(),
-                plan.level()),
-            ExcusedCuts.of(plan.contract(), recorded.faults(), recorded.test().nodes()).windows(),
-            workload.model(),
-            plan.level());
-
+    SequentialModel model = workload.model();
+    List<Op> ops = checkedOps(plan, recorded, workload);
+    TestAnalyzer.Analysis analysis =
+        TestAnalyzer.analyze(
+            ops, model, recorded.chains(), recorded.test().samples(), plan.level());
+    ExcusedCuts cuts = ExcusedCuts.of(plan.contract(), recorded.faults(), recorded.test().nodes());
+    HistoryChecks checks = HistoryChecks.of(analysis, cuts.windows(), model, plan.level());
     Evidence evidence =
         new Evidence(
             recorded.test().nodes(),
@@ -97,12 +92,13 @@ public record JudgedTest(
     long finalReadsNanos = recorded.finalReads().startNanos();
     Optional<Counterexample> loss =
         first.flatMap(
-            it ->
-                checks.proofOfLoss(
-                    it, evidence.history().lost(), workload.model(), finalReadsNanos));
+            it -> checks.proofOfLoss(it, evidence.history().lost(), model, finalReadsNanos));
     loss.ifPresent(proof -> findings.set(0, findings.getFirst().explainedBy(proof.sentence())));
     Optional<Counterexample> counterexample =
         loss.or(() -> first.flatMap(checks::counterexampleOf));
+    FindingText text = new FindingText(evidence, plan.contract());
+    TestIncidents all =
+        incidents(checks.incidents(findings, counterexample), findings, text, recorded);
     return new JudgedTest(
         plan,
         recorded,
@@ -111,11 +107,7 @@ public record JudgedTest(
         evidence,
         findings,
         counterexample,
-        incidents(
-            checks.incidents(findings, counterexample),
-            findings,
-            new FindingText(evidence, plan.contract()),
-            recorded),
+        all,
         directory);
   }
 
@@ -123,31 +115,22 @@ public record JudgedTest(
   private static List<Obstacle> obstacles(
       TestSpec plan, RecordedTest recorded, CheckerReport report) {
     List<Obstacle> all = new ArrayList<>(recorded.journal().all(Obstacle.class));
-    recorded
-        .links()
-        .leakingCuts(recorded.faults())
-        .ifPresent(it -> all.add(new Obstacle(ObstacleKind.LEAKING_CUTS, it)));
-
+    Optional<String> leaks = recorded.links().leakingCuts(recorded.faults());
+    leaks.ifPresent(it -> all.add(new Obstacle(ObstacleKind.LEAKING_CUTS, it)));
     if (plan.rate() == 0) {
-      all.add(
-          new Obstacle(
-              ObstacleKind.NO_REQUESTS,
-              "--rate 0 sends no requests; read the node.log in each node's folder"));
+      String clause = "--rate 0 sends no requests; read the node.log in each node's folder";
+      all.add(new Obstacle(ObstacleKind.NO_REQUESTS, clause));
     }
     if (recorded.stoppedEarly()) {
-      all.add(
-          new Obstacle(
-              ObstacleKind.STOPPED_EARLY,
-              "the test stopped early, at a failure that the final check did not confirm"));
+      String clause = "the test stopped early, at a failure that the final check did not confirm";
+      all.add(new Obstacle(ObstacleKind.STOPPED_EARLY, clause));
     }
-    ClientFailures.of(recorded)
-        .obstacle()
-        .ifPresent(it -> all.add(new Obstacle(ObstacleKind.DROPPED_ANSWERS, it)));
-    recorded
-        .replicas()
-        .obstacle()
-        .filter(it -> report.counterexample().isEmpty())
-        .ifPresent(it -> all.add(new Obstacle(ObstacleKind.DIVERGED_COPY, it)));
+    Optional<String> dropped = ClientFailures.of(recorded).obstacle();
+    dropped.ifPresent(it -> all.add(new Obstacle(ObstacleKind.DROPPED_ANSWERS, it)));
+    if (report.counterexample().isEmpty()) {
+      Optional<String> diverged = recorded.replicas().obstacle();
+      diverged.ifPresent(it -> all.add(new Obstacle(ObstacleKind.DIVERGED_COPY, it)));
+    }
     Doubts.first(recorded.ops())
         .filter(it -> isAvailable(recorded, plan.contract()))
         .filter(it -> !isAvailable(recorded.withoutDoubtful(plan.contract()), plan.contract()))
@@ -242,16 +225,9 @@ public record JudgedTest(
 
   /** The same test with an obstacle that arose after its record was complete. */
   public JudgedTest abortedBy(Obstacle obstacle) {
+    Evidence more = evidence.with(obstacle);
     return new JudgedTest(
-        plan,
-        recorded,
-        workload,
-        analysis,
-        evidence.with(obstacle),
-        findings,
-        counterexample,
-        incidents,
-        directory);
+        plan, recorded, workload, analysis, more, findings, counterexample, incidents, directory);
   }
 
   /** The history with the responses that {@link #checkedOps} hides from the checker. */
@@ -311,19 +287,11 @@ public record JudgedTest(
 
   /** The messages around the counterexample, if the lab has carried them. */
   public MessageDrawing messages() {
-    return counterexample
-        .flatMap(
-            found ->
-                recorded
-                    .journal()
-                    .last(LabMessages.class)
-                    .map(
-                        it ->
-                            it.messages()
-                                .explaining(
-                                    new Verdict.Invalid(found),
-                                    analysis.history(),
-                                    workload.model())))
-        .orElse(MessageDrawing.NONE);
+    Optional<LabMessages> carried = recorded.journal().last(LabMessages.class);
+    if (counterexample.isEmpty() || carried.isEmpty()) {
+      return MessageDrawing.NONE;
+    }
+    Verdict verdict = new Verdict.Invalid(counterexample.get());
+    return carried.get().messages().explaining(verdict, analysis.history(), workload.model());
   }
 }

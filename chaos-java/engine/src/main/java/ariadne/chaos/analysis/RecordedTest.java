@@ -87,10 +87,11 @@ public record RecordedTest(
     }
     Set<Long> starts =
         ended.stream().map(it -> it.planned().startNanos()).collect(Collectors.toSet());
-    journal.all(FaultStart.class).stream()
-        .filter(it -> !starts.contains(it.fault().startNanos()))
-        .forEach(
-            it -> faults.add(it.fault().activeUntil(Math.max(lastNanos, it.fault().startNanos()))));
+    for (FaultStart open : journal.all(FaultStart.class)) {
+      if (!starts.contains(open.fault().startNanos())) {
+        faults.add(open.fault().activeUntil(Math.max(lastNanos, open.fault().startNanos())));
+      }
+    }
     TestRecord test =
         new TestRecord(
             Instant.ofEpochMilli(start.startMillis()),
@@ -134,14 +135,12 @@ public record RecordedTest(
         writes.computeIfAbsent(op.node(), node -> new TreeSet<>()).add(op.timeNanos());
       }
     }
-    return runs.stream()
-        .map(
-            run ->
-                run.withLastWrite(
-                    Optional.ofNullable(writes.get(run.node()))
-                        .map(times -> times.floor(run.endNanos()))
-                        .filter(time -> time >= run.startNanos())))
-        .toList();
+    List<NodeRun> all = new ArrayList<>();
+    for (NodeRun run : runs) {
+      Long last = writes.getOrDefault(run.node(), new TreeSet<>()).floor(run.endNanos());
+      all.add(run.withLastWrite(Optional.ofNullable(last).filter(it -> it >= run.startNanos())));
+    }
+    return all;
   }
 
   /** The same record as if every operation with a doubt had been left without an answer. */

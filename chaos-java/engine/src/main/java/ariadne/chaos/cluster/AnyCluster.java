@@ -114,14 +114,13 @@ public final class AnyCluster implements ClusterUnderTest {
   @Override
   public void calibrateFailures() throws InterruptedException {
     String node = clientNodes.getFirst();
-    program
-        .clients()
-        .calibrateFailures(
-            () -> {
-              Map<String, String> variables = environment(node);
-              variables.put("LAB_DATA", scratchDirectory(node).toString());
-              return site(node, variables);
-            });
+    var clients = program.clients();
+    clients.calibrateFailures(
+        () -> {
+          Map<String, String> variables = environment(node);
+          variables.put("LAB_DATA", scratchDirectory(node).toString());
+          return site(node, variables);
+        });
   }
 
   private Path scratchDirectory(String node) {
@@ -221,22 +220,17 @@ public final class AnyCluster implements ClusterUnderTest {
    */
   void setUp(long seconds) throws InterruptedException {
     program.clients().beginCluster();
-    if (!program.setup().isEmpty()) {
-      Path log = directory(clientNodes.getFirst()).resolve("setup.log");
-      int exitCode = run(program.setup(), clientNodes.getFirst(), log, seconds);
-      if (exitCode != 0) {
-        throw new LabException(
-            (exitCode < 0
-                    ? "setup takes longer than " + seconds + " s"
-                    : "setup exited with code " + exitCode)
-                + quote("it", log)
-                + lab.nodes().stream()
-                    .min(Comparator.comparing(lab::isRunning))
-                    .map(node -> quote(node, lab.logExcerpt(node)))
-                    .orElse("")
-                + "; see "
-                + log);
-      }
+    if (program.setup().isEmpty()) {
+      return;
+    }
+    Path log = directory(clientNodes.getFirst()).resolve("setup.log");
+    int exitCode = run(program.setup(), clientNodes.getFirst(), log, seconds);
+    if (exitCode != 0) {
+      String ending =
+          exitCode < 0 ? "takes longer than " + seconds + " s" : "exited with code " + exitCode;
+      String node = lab.nodes().stream().min(Comparator.comparing(lab::isRunning)).orElseThrow();
+      String logged = quote("it", reasonIn(log)) + quote(node, lab.logExcerpt(node));
+      throw new LabException("setup " + ending + logged + "; see " + log);
     }
   }
 
@@ -248,9 +242,9 @@ public final class AnyCluster implements ClusterUnderTest {
     return reason.isEmpty() ? "" : "; " + author + " logged: " + FindingText.plain(reason);
   }
 
-  private static String quote(String author, Path log) {
+  private static String reasonIn(Path log) {
     try {
-      return quote(author, LogReason.of(new NodeLog(log).since(0), pid -> false));
+      return LogReason.of(new NodeLog(log).since(0), pid -> false);
     } catch (IOException e) {
       throw new LabException("can't read " + log, e);
     }
@@ -273,12 +267,8 @@ public final class AnyCluster implements ClusterUnderTest {
     while (!program.primaries().isEmpty() && leaders().isEmpty()) {
       if (System.nanoTime() - deadline > 0) {
         throw new LabException(
-            "the program primaries names no node; it must print some of "
-                + String.join(", ", lab.nodes())
-                + " within "
-                + LEADERS_SECONDS
-                + " s; see "
-                + primariesLog());
+            "the program primaries names no node; it must print some of %s within %s s; see %s"
+                .formatted(String.join(", ", lab.nodes()), LEADERS_SECONDS, primariesLog()));
       }
       updateLeaders(); // The first fault may need them.
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
@@ -336,13 +326,9 @@ public final class AnyCluster implements ClusterUnderTest {
         exitCode < 0
             ? "ready takes longer than " + READY_SECONDS + " s"
             : "ready exits with code " + exitCode;
-    try {
-      String said = LogReason.of(new NodeLog(log).since(0), pid -> false);
-      return new Database.Reply(
-          ReplyStatus.FAILED, null, said.isEmpty() ? reason : reason + ": " + said);
-    } catch (IOException e) {
-      throw new LabException("can't read " + log, e);
-    }
+    String said = reasonIn(log);
+    return new Database.Reply(
+        ReplyStatus.FAILED, null, said.isEmpty() ? reason : reason + ": " + said);
   }
 
   /** Sixty programs take seconds to start. Without them the first faults would meet no client. */

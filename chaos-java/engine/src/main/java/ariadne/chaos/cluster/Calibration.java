@@ -62,14 +62,11 @@ final class Calibration {
               : late.isEmpty() && (areStandbys || now >= deadlineNanos))) {
         return;
       } else if (late.isPresent() && now >= deadlineNanos) {
+        String node = late.get();
+        String error = last(node, answers).map(RecordedRequest::error).orElse("it does not listen");
         throw new LabException(
             "%s is not ready in time: %s; see %s"
-                .formatted(
-                    lab.roles().label(late.get()),
-                    last(late.get(), answers)
-                        .map(RecordedRequest::error)
-                        .orElse("it does not listen"),
-                    lab.logFile(late.get())));
+                .formatted(lab.roles().label(node), error, lab.logFile(node)));
       }
       clock.waitUntil(now + (pending.isEmpty() ? 0 : Math.min(tries, 5) * PAUSE_NANOS));
     }

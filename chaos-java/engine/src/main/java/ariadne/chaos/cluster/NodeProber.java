@@ -163,12 +163,8 @@ public final class NodeProber implements AutoCloseable {
       measure(node);
       disconnect(node); // The next probe must not fail because of a broken connection.
     }
-    return new NodeCheck(
-        node,
-        clock.getAsLong(),
-        lab.isRunning(node),
-        listening,
-        activities.getOrDefault(node, NodeActivity.IDLE));
+    NodeActivity activity = activities.getOrDefault(node, NodeActivity.IDLE);
+    return new NodeCheck(node, clock.getAsLong(), lab.isRunning(node), listening, activity);
   }
 
   private void ask(String node, RequestPurpose purpose) throws InterruptedException {
@@ -211,17 +207,10 @@ public final class NodeProber implements AutoCloseable {
     ReplyOutcome outcome = reply.isFailure() ? reply.outcome() : ReplyOutcome.DONE;
     String error = reply.isFailure() ? Objects.toString(reply.reason(), "") : "";
     String responder = used.get() == null ? null : used.get().responder();
-    RecordedRequest request =
-        requests.add(
-            purpose,
-            new SentRequest(
-                probe.kind(),
-                probe.key(),
-                node,
-                responder,
-                clock.getAsLong() - sentNanos.get(),
-                outcome,
-                error));
+    long nanos = clock.getAsLong() - sentNanos.get();
+    SentRequest sent =
+        new SentRequest(probe.kind(), probe.key(), node, responder, nanos, outcome, error);
+    RecordedRequest request = requests.add(purpose, sent);
     if (outcome == ReplyOutcome.NO_ANSWER && drainNanos > 0) {
       clock.waitUntil(clock.getAsLong() + drainNanos);
     }

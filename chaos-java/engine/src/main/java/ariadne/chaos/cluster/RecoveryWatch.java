@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Probes whatever the journal shows to be unavailable after the faults. Not thread-safe. */
 public final class RecoveryWatch {
@@ -77,13 +78,8 @@ public final class RecoveryWatch {
     LastAnswers answers = answers();
     Map<String, List<NodeProbe>> owed = new HashMap<>();
     for (NodeCheck node : last.nodes()) {
-      List<NodeProbe> probes =
-          new ArrayList<>(
-              model
-                  .owedKeys(node.node(), answers)
-                  .map(it -> probesOfKeys.get(it.name()))
-                  .distinct()
-                  .toList());
+      Stream<String> names = model.owedKeys(node.node(), answers).map(RecordedRequest::name);
+      List<NodeProbe> probes = new ArrayList<>(names.map(probesOfKeys::get).distinct().toList());
       // A key that hangs must not keep the others from being asked, but each needs a retry.
       Collections.rotate(probes, -observations / 2);
       owed.put(node.node(), probes);

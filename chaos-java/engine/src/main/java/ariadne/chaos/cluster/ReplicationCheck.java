@@ -67,16 +67,18 @@ final class ReplicationCheck {
     } else {
       ParallelTasks.forEach(nodes, check);
     }
-    return showing.isEmpty() || lacking.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            ("%s never showed a write that %s returned, in %d s without faults. The nodes may"
-                    + " not form one cluster; check their join step and --start-order%s")
-                .formatted(
-                    String.join(" and ", lacking),
-                    String.join(" and ", showing),
-                    timeoutSeconds,
-                    answers.stream().findFirst().map(ReplicationCheck::otherReading).orElse("")));
+    if (showing.isEmpty() || lacking.isEmpty()) {
+      return Optional.empty();
+    }
+    String other = answers.stream().findFirst().map(ReplicationCheck::otherReading).orElse("");
+    return Optional.of(
+        ("%s never showed a write that %s returned, in %d s without faults. The nodes may"
+                + " not form one cluster; check their join step and --start-order%s")
+            .formatted(
+                String.join(" and ", lacking),
+                String.join(" and ", showing),
+                timeoutSeconds,
+                other));
   }
 
   private static String otherReading(String answer) {

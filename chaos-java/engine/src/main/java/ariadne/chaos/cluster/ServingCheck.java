@@ -134,12 +134,9 @@ final class ServingCheck implements AutoCloseable {
         reply.status() == ReplyStatus.UNSUPPORTED
             || reply.isFailure() && clockNanos.getAsLong() > deadline;
     if (operation.isOptional() && isGivenUp && !operation.isNotOffered(reply)) {
+      String why = FindingText.plain("" + reply.reason());
       eventListener.report(
-          NoteKind.WARNING.note(
-              "testing without "
-                  + operation.function()
-                  + ": "
-                  + FindingText.plain("" + reply.reason())));
+          NoteKind.WARNING.note("testing without " + operation.function() + ": " + why));
       return Optional.of(false);
     } else if (reply.status() == ReplyStatus.UNSUPPORTED) {
       return Optional.of(false);
@@ -189,20 +186,15 @@ final class ServingCheck implements AutoCloseable {
     NodeProbe slowest = probes.get(latencies.indexOf(aloneNanos));
     close();
     timeout.settle(aloneNanos, nodes.size() * aloneNanos); // All nodes may share one queue.
-    return new LoadRamp(
-            nodes,
-            aloneNanos,
-            timeout.millisFor(aloneNanos) * 1_000_000,
-            asked -> {
-              List<TimedOutcome> burst = burst(slowest, asked);
-              pauseFor(
-                  aloneNanos
-                      * burst.stream()
-                          .filter(it -> it.outcome() == ReplyOutcome.NO_ANSWER)
-                          .count());
-              return burst;
-            })
-        .measure(plannedClients);
+    LoadRamp.BurstSender sender =
+        asked -> {
+          List<TimedOutcome> burst = burst(slowest, asked);
+          long lost = burst.stream().filter(it -> it.outcome() == ReplyOutcome.NO_ANSWER).count();
+          pauseFor(aloneNanos * lost);
+          return burst;
+        };
+    long timeoutNanos = timeout.millisFor(aloneNanos) * 1_000_000;
+    return new LoadRamp(nodes, aloneNanos, timeoutNanos, sender).measure(plannedClients);
   }
 
   /** Opens all clients first, because some take long to start. */
@@ -271,12 +263,7 @@ final class ServingCheck implements AutoCloseable {
       Database.Reply reply,
       String missing) {
     Database.Exchange exchange = operation.exchange(client, reply);
-    return "the answer of "
-        + name
-        + " to "
-        + exchange.request()
-        + " is: "
-        + exchange.answer()
+    return "the answer of %s to %s is: %s".formatted(name, exchange.request(), exchange.answer())
         + (missing.isEmpty() ? "" : "; expected: " + missing);
   }
 

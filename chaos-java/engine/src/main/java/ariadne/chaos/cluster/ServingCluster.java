@@ -126,11 +126,9 @@ public final class ServingCluster {
 
   /** Whether a runtime error has ended a node, and no node has exited without listening. */
   public boolean hasCrashed() {
-    boolean allListened =
-        lab.nodes().stream()
-            .flatMap(node -> lab.runs(node).stream())
-            .allMatch(run -> !run.endedUnasked() || run.listeningNanos().isPresent());
-    return allListened && !new StartAdvice(lab, plan.program()).crashes().isEmpty();
+    StartAdvice advice = new StartAdvice(lab, plan.program());
+    return advice.runs().allMatch(run -> !run.endedUnasked() || run.listeningNanos().isPresent())
+        && !advice.crashes().isEmpty();
   }
 
   /** Asks for an operation once. */
@@ -171,19 +169,15 @@ public final class ServingCluster {
    */
   static List<String> usable(
       List<String> names, int clients, Predicate<TrialOperation> has, Set<String> missing) {
-    return names.stream()
-        .filter(
-            name ->
-                Workloads.named(name, clients)
-                    .adaptTo(
-                        operation -> {
-                          boolean isServed = has.test(operation);
-                          if (!isServed) {
-                            missing.add(operation.function());
-                          }
-                          return isServed;
-                        }))
-        .toList();
+    Predicate<TrialOperation> noting =
+        operation -> {
+          boolean isServed = has.test(operation);
+          if (!isServed) {
+            missing.add(operation.function());
+          }
+          return isServed;
+        };
+    return names.stream().filter(name -> Workloads.named(name, clients).adaptTo(noting)).toList();
   }
 
   /** The requested workloads that the database supports. */
@@ -295,22 +289,18 @@ public final class ServingCluster {
             .pacedBy(maxRequests(), scale);
     if (!cluster.isUniform()) {
       try (NodeProber closed = prober) {
-        Calibration.run(
-            lab,
-            closed,
-            clock,
-            // The trials of a slow database may have used up the time of its start.
-            Math.max(deadlineNanos, clock.getAsLong() + scale.window(0, 8)),
-            node -> lab.roles().of(node).hasClients() && cluster.readiness(node).isEmpty());
+        // The trials of a slow database may have used up the time of its start.
+        long untilNanos = Math.max(deadlineNanos, clock.getAsLong() + scale.window(0, 8));
+        Predicate<String> mayBeStandby =
+            node -> lab.roles().of(node).hasClients() && cluster.readiness(node).isEmpty();
+        Calibration.run(lab, closed, clock, untilNanos, mayBeStandby);
       }
     }
     // A Maelstrom program needs no set-up, so its exit is a finding.
     for (String node : cluster instanceof AnyCluster ? lab.nodes() : List.<String>of()) {
       if (!lab.isRunning(node)) {
-        throw new LabException(
-            lab.roles().label(node)
-                + " exited before any fault"
-                + lab.logExcerpt(node).quoted(": "));
+        String logged = lab.logExcerpt(node).quoted(": ");
+        throw new LabException(lab.roles().label(node) + " exited before any fault" + logged);
       }
     }
   }

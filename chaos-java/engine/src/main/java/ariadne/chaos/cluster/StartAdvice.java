@@ -12,7 +12,6 @@ import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.service.LastAnswers;
 import ariadne.chaos.verdict.FindingText;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
@@ -49,10 +48,13 @@ record StartAdvice(Lab lab, TestedProgram program) {
 
   /** The processes that a runtime error has ended, unless the closed input may have caused it. */
   List<NodeRun> crashes() {
-    return lab.nodes().stream()
-        .flatMap(node -> lab.runs(node).stream())
+    return runs()
         .filter(run -> run.fatalTrace().filter(it -> !mayNeedStdin(it)).isPresent())
         .toList();
+  }
+
+  Stream<NodeRun> runs() {
+    return lab.nodes().stream().flatMap(node -> lab.runs(node).stream());
   }
 
   private boolean mayNeedStdin(FatalTrace trace) {
@@ -62,24 +64,19 @@ record StartAdvice(Lab lab, TestedProgram program) {
 
   /** The end of a message about a failed start; empty unless a node has exited. */
   String exitHint() {
-    return crashes().stream()
-        .findFirst()
-        .map(
-            run ->
-                "; %s crashed with a runtime error: %s"
-                    .formatted(
-                        lab.roles().label(run.node()),
-                        FindingText.quoted(run.fatalTrace().orElseThrow())))
-        .orElseGet(this::stdinHint);
+    List<NodeRun> crashes = crashes();
+    if (crashes.isEmpty()) {
+      return stdinHint();
+    }
+    NodeRun run = crashes.getFirst();
+    String trace = FindingText.quoted(run.fatalTrace().orElseThrow());
+    return "; " + lab.roles().label(run.node()) + " crashed with a runtime error: " + trace;
   }
 
   private String stdinHint() {
     // The shell exits with 126 or 127 if it cannot run the program at all.
     boolean neverRan =
-        lab.nodes().stream()
-            .flatMap(node -> lab.runs(node).stream())
-            .flatMap(run -> run.exitCode().stream())
-            .anyMatch(code -> code == 126 || code == 127);
+        runs().flatMap(run -> run.exitCode().stream()).anyMatch(code -> code == 126 || code == 127);
     return neverRan
             || lab.nodes().stream().noneMatch(this::hasExited)
             || program.io().keepsStdin()
@@ -96,13 +93,7 @@ record StartAdvice(Lab lab, TestedProgram program) {
   /** The warnings about a cluster that has not become available. */
   List<String> afterFailure() {
     Stream<String> traces =
-        lab.nodes().stream()
-            .filter(lab::isRunning)
-            .flatMap(
-                node ->
-                    trace(node)
-                        .map(it -> lab.roles().label(node) + " runs, but logged " + it)
-                        .stream());
+        lab.nodes().stream().filter(lab::isRunning).flatMap(node -> trace(node, "runs, but"));
     return Stream.concat(missingOptions().stream(), traces).toList();
   }
 
@@ -110,21 +101,15 @@ record StartAdvice(Lab lab, TestedProgram program) {
   List<String> silentAfterTrace(LastAnswers calibration) {
     return lab.nodes().stream()
         .filter(node -> calibration.isSilent(node) || !lab.listens(node))
-        .flatMap(
-            node ->
-                trace(node)
-                    .map(
-                        it ->
-                            lab.roles().label(node)
-                                + " does not answer before any fault, and logged "
-                                + it)
-                    .stream())
+        .flatMap(node -> trace(node, "does not answer before any fault, and"))
         .toList();
   }
 
-  private Optional<String> trace(String node) {
+  /** A warning about a node in this state, if it has logged a stack trace. */
+  private Stream<String> trace(String node, String state) {
     LogExcerpt log = lab.logExcerpt(node);
-    return LogReason.ofLastTrace(log.lines())
-        .map(message -> "a stack trace: \"" + FindingText.plain(message) + "\"; see " + log.file());
+    String start = lab.roles().label(node) + " " + state + " logged a stack trace: \"";
+    return LogReason.ofLastTrace(log.lines()).stream()
+        .map(message -> start + FindingText.plain(message) + "\"; see " + log.file());
   }
 }

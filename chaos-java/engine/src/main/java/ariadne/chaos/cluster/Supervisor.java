@@ -80,16 +80,11 @@ public final class Supervisor {
   }
 
   private void start(String node) {
-    lab.runs(node).reversed().stream()
-        .findFirst()
-        .filter(NodeRun::endedUnasked)
-        .ifPresent(
-            run ->
-                eventListener.accept(
-                    lab.roles().label(node)
-                        + " exited with "
-                        + FindingText.ending(run)
-                        + "; restarting it"));
+    List<NodeRun> runs = lab.runs(node);
+    if (!runs.isEmpty() && runs.getLast().endedUnasked()) {
+      String ending = FindingText.ending(runs.getLast());
+      eventListener.accept(lab.roles().label(node) + " exited with " + ending + "; restarting it");
+    }
     prober.forget(node);
     lab.start(node);
   }

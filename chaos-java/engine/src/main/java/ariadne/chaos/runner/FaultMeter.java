@@ -77,14 +77,10 @@ final class FaultMeter {
     if (fault instanceof DiskFault disk && disk.trouble() != DiskTrouble.SLOW) {
       long nowMillis = System.currentTimeMillis();
       // The disk counts whole milliseconds, so this rounds up.
-      sinceStart()
-          .forEach(
-              (node, calls) ->
-                  errors.add(
-                      new DiskErrors(
-                          node,
-                          calls.count(),
-                          endNanos - (nowMillis - calls.lastMillis() - 1) * 1_000_000)));
+      for (var calls : sinceStart().entrySet()) {
+        long agoNanos = (nowMillis - calls.getValue().lastMillis() - 1) * 1_000_000;
+        errors.add(new DiskErrors(calls.getKey(), calls.getValue().count(), endNanos - agoNanos));
+      }
     }
     return new InjectedFault(
         fault.kind(),

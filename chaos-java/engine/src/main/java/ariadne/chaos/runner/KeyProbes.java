@@ -65,14 +65,12 @@ record KeyProbes(Workload workload, UnaryOperator<Database> namespace, TestClock
     // The round's own workload must not learn of these operations.
     Workload scratch =
         round.plan().withWorkload(workload).newWorkload(serving.operations()::contains);
-    long endNanos = round.clock().getAsLong() + CALIBRATION_NANOS;
+    TestClock clock = round.clock();
+    long endNanos = clock.getAsLong() + CALIBRATION_NANOS;
     try (NodeProber prober = serving.prober()) {
-      for (int i = 0;
-          i < Thresholds.CALIBRATION_KEYS && round.clock().getAsLong() < endNanos;
-          i++) {
+      for (int i = 0; i < Thresholds.CALIBRATION_KEYS && clock.getAsLong() < endNanos; i++) {
         String prefix = "lab-" + i + "-";
-        KeyProbes probes =
-            new KeyProbes(scratch, it -> RoundDatabase.prefixed(it, prefix), round.clock());
+        KeyProbes probes = new KeyProbes(scratch, it -> RoundDatabase.prefixed(it, prefix), clock);
         for (NodeProbe probe : probes.oneOfEachKind()) {
           NodeProbe named = new NodeProbe(probe.kind(), prefix + probe.key(), probe.request());
           for (String node : done.contains(probe.kind()) ? List.<String>of() : nodes) {

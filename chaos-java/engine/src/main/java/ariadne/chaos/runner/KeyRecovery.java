@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -81,12 +82,8 @@ final class KeyRecovery {
         return;
       } else if (!unread.isEmpty() || !owed.isEmpty()) {
         // The probes show only that a node answers. The checker must see what it answers.
-        round
-            .reads()
-            .repeat(
-                nodes,
-                read ->
-                    keys.lacks(read) || owed.contains(RequestLog.keyName(RequestLog.key(read))));
+        Predicate<Op> isOwed = read -> owed.contains(RequestLog.keyName(RequestLog.key(read)));
+        round.reads().repeat(nodes, isOwed.or(keys::lacks));
       }
     }
     update(updates.get());
@@ -113,9 +110,8 @@ final class KeyRecovery {
     begin();
     for (int pass = 0; pass < nodes.size(); pass++) {
       startNanos = pass == 1 ? round.clock().getAsLong() : startNanos;
-      for (int i = 0;
-          i < keys.size() && hasTime(pass == 0 ? BUDGET_NANOS : OTHER_NODES_NANOS);
-          i++) {
+      long budgetNanos = pass == 0 ? BUDGET_NANOS : OTHER_NODES_NANOS;
+      for (int i = 0; i < keys.size() && hasTime(budgetNanos); i++) {
         for (NodeProbe probe : keys.get(i)) {
           if (duties.isOwed(probe.kind())) {
             send(probe, nodes.get((i + pass) % nodes.size()), pass == 0);

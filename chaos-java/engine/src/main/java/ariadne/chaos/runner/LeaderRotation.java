@@ -14,7 +14,6 @@ import ariadne.faults.FaultKind;
 import ariadne.faults.FaultLimits;
 import ariadne.faults.FaultPace;
 import ariadne.faults.NemesisChoice;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +21,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -143,19 +141,16 @@ final class LeaderRotation {
       return Optional.empty();
     }
     AtomicReference<String> writer = new AtomicReference<>();
-    List<Callable<Void>> tasks = new ArrayList<>();
-    for (String node : quorum(step)) {
-      tasks.add(
-          () -> {
-            while (writer.get() == null && hasTime()) {
-              if (perform(node, workers.get(node).nextUpdate(), quorum(step)).isPresent()) {
-                writer.compareAndSet(null, node);
-              }
+    FinalReads.inParallel(
+        quorum(step),
+        nodes.size(),
+        node -> {
+          while (writer.get() == null && hasTime()) {
+            if (perform(node, workers.get(node).nextUpdate(), quorum(step)).isPresent()) {
+              writer.compareAndSet(null, node);
             }
-            return null;
-          });
-    }
-    FinalReads.runAll(tasks);
+          }
+        });
     return Optional.ofNullable(writer.get());
   }
 

@@ -81,6 +81,7 @@ final class NemesisRecorder implements NemesisListener {
    */
   private static final int MIN_STALL_SECONDS = 90;
 
+  private final TestSpec plan;
   private final FaultSchedule planned;
   private final NemesisRunner runner;
   private final TestLength length;
@@ -98,16 +99,10 @@ final class NemesisRecorder implements NemesisListener {
   /** Later faults belong to the final checks, which a replay runs by itself. */
   private volatile long healedNanos = Long.MAX_VALUE;
 
-  private final boolean isWritten;
-  private final long startMillis;
   private final RecoveryPause pause;
 
-  /** Without requests, nothing shows that the cluster has recovered, so no fault waits for it. */
-  private final boolean hasRequests;
-
   private final NodeOperator operator;
-  private final boolean replacesItself;
-  private final long maxStallNanos;
+
   private final Map<NemesisEvent, FaultProcedure> procedures = new ConcurrentHashMap<>();
   private final Map<String, Lock> nodeLocks = new ConcurrentHashMap<>();
 
@@ -141,7 +136,7 @@ final class NemesisRecorder implements NemesisListener {
       LongSupplier clockNanos,
       StallMeter stalls,
       Consumer<String> eventListener) {
-    this.isWritten = !plan.schedule().isEmpty();
+    this.plan = plan;
     this.lab = lab;
     this.recorder = recorder;
     this.journal = journal;
@@ -150,11 +145,6 @@ final class NemesisRecorder implements NemesisListener {
     this.cluster = cluster;
     this.pause = new RecoveryPause(plan, lab.roles().clientNodes(), scale, recorder);
     this.operator = operator;
-    this.replacesItself = plan.isOwnDatabase();
-    this.maxStallNanos =
-        TimeUnit.SECONDS.toNanos(Math.max(MIN_STALL_SECONDS, plan.timeLimitSeconds()));
-    this.startMillis = plan.startSeconds() * 1000L;
-    this.hasRequests = plan.rate() > 0;
     this.planned = planned;
     this.runner =
         new NemesisRunner(
@@ -163,37 +153,30 @@ final class NemesisRecorder implements NemesisListener {
     this.steps = TestSteps.of(plan, planned.steps(), length, lab, clockNanos, stalls);
     this.failover = steps.map(TestSteps::watch);
     failover.ifPresent(runner::add);
-    if (!isWritten && !plan.choices().isEmpty()) {
-      runner.add(furtherFaults(plan));
+    if (plan.schedule().isEmpty() && !plan.choices().isEmpty()) {
+      runner.add(furtherFaults());
     }
     recorder.watchWrites(this::onWrite);
     // The parser has already warned of these.
-    planned
-        .leftOut()
-        .forEach(
-            line ->
-                journal.add(
-                    new SkippedFault(
-                        line.text(),
-                        line.startMillis() * 1_000_000,
-                        "only the simulation can inject it",
-                        false)));
+    for (var line : planned.leftOut()) {
+      String why = "only the simulation can inject it";
+      journal.add(new SkippedFault(line.text(), line.startMillis() * 1_000_000, why, false));
+    }
   }
 
   /** The random faults after the scenarios, and while the test runs on. */
-  private FurtherFaults furtherFaults(TestSpec plan) {
+  private FurtherFaults furtherFaults() {
     FaultPace pace =
         plan.pacesFailovers()
             ? FaultPace.FAILOVER
             : plan.playsScenarios() ? FaultPace.STANDARD : plan.pace();
+    EnumSet<FaultKind> basic = EnumSet.of(FaultKind.PARTITION, FaultKind.KILL, FaultKind.PAUSE);
     // The lab's other default faults serve the scenarios. Together they would leave no quorum.
     TestSpec random =
         plan.playsScenarios()
                 && !plan.pacesFailovers()
                 && FailoverDefaults.hasOnlyDefaultFaults(plan)
-            ? plan.without(
-                EnumSet.complementOf(
-                    EnumSet.of(FaultKind.PARTITION, FaultKind.KILL, FaultKind.PAUSE)))
+            ? plan.without(EnumSet.complementOf(basic))
             : plan;
     return new FurtherFaults(
         length,
@@ -205,11 +188,9 @@ final class NemesisRecorder implements NemesisListener {
   }
 
   private void onWrite(Op invocation, Op completion) {
+    String node = Objects.toString(completion.responder(), "");
     runner.observe(
-        new FaultGenerator.WriteAcknowledged(
-            Objects.toString(completion.responder(), ""),
-            invocation.timeNanos(),
-            completion.timeNanos()));
+        new FaultGenerator.WriteAcknowledged(node, invocation.timeNanos(), completion.timeNanos()));
   }
 
   void onLeader(String node) {
@@ -229,15 +210,12 @@ final class NemesisRecorder implements NemesisListener {
 
   private static FaultSchedule drawn(
       TestSpec plan, long seed, FaultPace pace, List<String> nodes, long durationMillis) {
-    return FaultSchedule.of(
-        seed,
-        pace,
+    var choices =
         plan.choices().stream()
-            .map(choice -> plan.sparesMajority() ? choice.sparingMajority() : choice)
-            .toList(),
-        plan.faultTiming(),
-        plan.contract().roles(nodes),
-        durationMillis);
+            .map(it -> plan.sparesMajority() ? it.sparingMajority() : it)
+            .toList();
+    return FaultSchedule.of(
+        seed, pace, choices, plan.faultTiming(), plan.contract().roles(nodes), durationMillis);
   }
 
   private static FaultSchedule written(String file, long durationMillis, List<String> nodes) {
@@ -280,14 +258,13 @@ final class NemesisRecorder implements NemesisListener {
     for (NemesisEvent event : ended) {
       if (event.fault() instanceof ClockSkewFault skew && event.notReal().isEmpty()) {
         long end = event.endNanos().orElseThrow();
-        skew.settings()
-            .forEach(
-                (node, clock) -> {
-                  all.add(new MeasuredOffset(node, event.startNanos(), 0));
-                  all.add(new MeasuredOffset(node, event.startNanos(), clock.offsetMillis()));
-                  all.add(new MeasuredOffset(node, end, clock.offsetMillis()));
-                  all.add(new MeasuredOffset(node, end, 0));
-                });
+        for (String node : skew.settings().keySet()) {
+          long millis = skew.settings().get(node).offsetMillis();
+          all.add(new MeasuredOffset(node, event.startNanos(), 0));
+          all.add(new MeasuredOffset(node, event.startNanos(), millis));
+          all.add(new MeasuredOffset(node, end, millis));
+          all.add(new MeasuredOffset(node, end, 0));
+        }
       }
     }
     return all;
@@ -321,7 +298,11 @@ final class NemesisRecorder implements NemesisListener {
    */
   void heal() {
     heal(runner);
-    healedNanos = Math.min(healedNanos, System.nanoTime() + offsetNanos);
+    healedNanos = Math.min(healedNanos, nowNanos());
+  }
+
+  private long nowNanos() {
+    return System.nanoTime() + offsetNanos;
   }
 
   /** Work under isolations that it commands itself. */
@@ -331,14 +312,9 @@ final class NemesisRecorder implements NemesisListener {
 
   /** After {@link #heal}: lets work inject further isolations, and records and heals them too. */
   void withIsolations(FaultLimits limits, IsolatedWork work) throws InterruptedException {
+    FaultSchedule none = new FaultSchedule(List.of());
     NemesisRunner further =
-        new NemesisRunner(
-            lab,
-            new FaultSchedule(List.of()),
-            limits,
-            cluster::leaders,
-            this,
-            NemesisClock.system());
+        new NemesisRunner(lab, none, limits, cluster::leaders, this, NemesisClock.system());
     CommandedIsolation isolation = new CommandedIsolation();
     further.add(isolation);
     further.start(-offsetNanos);
@@ -383,8 +359,8 @@ final class NemesisRecorder implements NemesisListener {
     return NemesisRunner.holdsDown(fault, node) || runsAlone(fault) && fault.nodes().contains(node);
   }
 
-  private synchronized List<NemesisEvent> ended() {
-    return List.copyOf(ended);
+  private synchronized List<NemesisEvent> endedByStart() {
+    return ended.stream().sorted(Comparator.comparingLong(NemesisEvent::startNanos)).toList();
   }
 
   synchronized int endedCount() {
@@ -405,9 +381,7 @@ final class NemesisRecorder implements NemesisListener {
       meters = Map.copyOf(unfinished);
     }
     meters.forEach(
-        (event, meter) ->
-            all.add(
-                meter.evidence(event.startNanos() + offsetNanos, System.nanoTime() + offsetNanos)));
+        (event, meter) -> all.add(meter.evidence(event.startNanos() + offsetNanos, nowNanos())));
     return all;
   }
 
@@ -421,7 +395,7 @@ final class NemesisRecorder implements NemesisListener {
 
   private boolean hasProcedure(Fault fault) {
     return fault instanceof LifecycleFault
-        || fault.kind() == FaultKind.MEMBERSHIP && !replacesItself;
+        || fault.kind() == FaultKind.MEMBERSHIP && !plan.isOwnDatabase();
   }
 
   @Override
@@ -431,7 +405,8 @@ final class NemesisRecorder implements NemesisListener {
 
   @Override
   public boolean hasTimeFor(Fault fault) {
-    return !hasProcedure(fault) || stalledNanos() < maxStallNanos;
+    int seconds = Math.max(MIN_STALL_SECONDS, plan.timeLimitSeconds());
+    return !hasProcedure(fault) || stalledNanos() < TimeUnit.SECONDS.toNanos(seconds);
   }
 
   @Override
@@ -453,7 +428,7 @@ final class NemesisRecorder implements NemesisListener {
   @Override
   public synchronized boolean isRecovering() {
     OptionalLong lastEnd = ended.isEmpty() ? OptionalLong.empty() : ended.getLast().endNanos();
-    return pause.isDue(System.nanoTime() + offsetNanos, lastEnd, !active.isEmpty());
+    return pause.isDue(nowNanos(), lastEnd, !active.isEmpty());
   }
 
   @Override
@@ -480,7 +455,7 @@ final class NemesisRecorder implements NemesisListener {
         (event.cause().isEmpty() ? "" : event.cause() + ": ")
             + shortText(event.fault())
             + downNodes(event.fault()));
-    if (event.fault().kind() == FaultKind.MEMBERSHIP && replacesItself) {
+    if (event.fault().kind() == FaultKind.MEMBERSHIP && plan.isOwnDatabase()) {
       event.fault().nodes().forEach(cluster::replace);
     }
     recorder.add(
@@ -490,6 +465,7 @@ final class NemesisRecorder implements NemesisListener {
   /** Drawn faults are only counted: the user has never seen them. */
   @Override
   public synchronized void onFaultSkipped(FaultGenerator.DueFault due, String why) {
+    boolean isWritten = !plan.schedule().isEmpty();
     journal.add(new SkippedFault(due.fault().text(), due.startNanos(), why, isWritten));
     if (due.origin() == FaultGenerator.FaultOrigin.WRITTEN || !hasTimeFor(due.fault())) {
       eventListener.accept(shortText(due.fault()) + " was skipped: " + why);
@@ -516,26 +492,21 @@ final class NemesisRecorder implements NemesisListener {
    * fault must not come late for it.
    */
   private void look(List<String> startingNodes, List<NemesisEvent> events) {
-    Thread.ofPlatform()
-        .daemon()
-        .name("look at a fault")
-        .start(
-            () -> {
-              try {
-                startingNodes.forEach(node -> lab.awaitReady(node, startMillis));
-                events.stream().filter(this::lasts).forEach(this::lookForLeaks);
-              } catch (LabException e) {
-                LOG.debug("can't verify that a fault took effect: {}", e.getMessage());
-              }
-            });
+    Runnable look =
+        () -> {
+          try {
+            startingNodes.forEach(node -> lab.awaitReady(node, plan.startSeconds() * 1000L));
+            events.stream().filter(this::lasts).forEach(this::lookForLeaks);
+          } catch (LabException e) {
+            LOG.debug("can't verify that a fault took effect: {}", e.getMessage());
+          }
+        };
+    Thread.ofPlatform().daemon().name("look at a fault").start(look);
   }
 
   private void lookForLeaks(NemesisEvent start) {
     if (lab instanceof FaultWitness witness) {
-      noteLeaks(
-          start,
-          FaultProbe.leaks(
-              witness, lab.nodes(), start.fault(), () -> System.nanoTime() + offsetNanos));
+      noteLeaks(start, FaultProbe.leaks(witness, lab.nodes(), start.fault(), this::nowNanos));
     } else {
       notReal(start, "the lab \"" + lab.name() + "\" can't verify that a fault took effect");
     }
@@ -605,13 +576,10 @@ final class NemesisRecorder implements NemesisListener {
     ended.add(
         new NemesisEvent(
             fault, event.mechanism(), start, OptionalLong.of(end), idleBecause, event.cause()));
+    InjectedFault seen = (meter == null ? new FaultMeter(lab, fault) : meter).evidence(start, end);
+    List<FaultLeak> leaked = Objects.requireNonNullElse(leaks.remove(event.asStarted()), List.of());
     OccurredFault occurred =
-        OccurredFault.of(
-            ended.getLast(),
-            (meter == null ? new FaultMeter(lab, fault) : meter).evidence(start, end),
-            isEvidence && meter != null,
-            roles(fault),
-            Objects.requireNonNullElse(leaks.remove(event.asStarted()), List.of()));
+        OccurredFault.of(ended.getLast(), seen, isEvidence && meter != null, roles(fault), leaked);
     journal.add(occurred);
     if (fault.kind() == FaultKind.PAUSE) {
       reportPauseLeaks(occurred);
@@ -633,16 +601,13 @@ final class NemesisRecorder implements NemesisListener {
 
   /** Names the nodes that a pause misses, because another fault keeps them down. */
   private String downNodes(Fault fault) {
+    List<Fault> kills =
+        active.stream().map(NemesisEvent::fault).filter(Fault::killsAtOnce).toList();
     List<String> down =
         fault.nodes().stream()
-            .filter(node -> fault.kind() == FaultKind.PAUSE)
-            .filter(
-                node ->
-                    active.stream()
-                        .anyMatch(
-                            it -> it.fault().killsAtOnce() && it.fault().nodes().contains(node)))
+            .filter(node -> kills.stream().anyMatch(it -> it.nodes().contains(node)))
             .toList();
-    return down.isEmpty() || down.size() == fault.nodes().size()
+    return fault.kind() != FaultKind.PAUSE || down.isEmpty() || down.size() == fault.nodes().size()
         ? ""
         : "; " + ReportFormatter.listed(down) + (down.size() == 1 ? " is down" : " are down");
   }
@@ -656,12 +621,8 @@ final class NemesisRecorder implements NemesisListener {
     if (reasons.isEmpty() || reasons.stream().anyMatch(Optional::isEmpty)) {
       return "";
     }
-    String reason =
-        FindingText.plain(
-            shortText(power)
-                + " had no effect beyond a "
-                + (power.isSilent() ? "silent kill: " : "kill: ")
-                + reasons.getFirst().orElseThrow());
+    String beyond = " had no effect beyond a " + (power.isSilent() ? "silent kill: " : "kill: ");
+    String reason = FindingText.plain(shortText(power) + beyond + reasons.getFirst().orElseThrow());
     eventListener.accept(reason);
     return reason;
   }
@@ -677,12 +638,8 @@ final class NemesisRecorder implements NemesisListener {
 
   /** The kind and the description, or the name of the shape if the description is long. */
   private String shortText(Fault fault) {
-    return fault.kind().label()
-        + " "
-        + (fault.description().length() <= MAX_DESCRIPTION_CHARS
-            ? fault.description()
-            : fault.shape())
-        + roles(fault);
+    boolean fits = fault.description().length() <= MAX_DESCRIPTION_CHARS;
+    return fault.kind().label() + " " + (fits ? fault.description() : fault.shape()) + roles(fault);
   }
 
   /** The roles that a fault hits; empty if it hits all nodes. */
@@ -704,17 +661,16 @@ final class NemesisRecorder implements NemesisListener {
     StringBuilder text = new StringBuilder(FaultSchedule.FIRST_LINE).append('\n');
     StringBuilder named = new StringBuilder();
     planned.awaited().forEach(fault -> text.append(fault.line(lab.nodes(), List.of())));
-    ended().stream()
-        .filter(event -> event.cause().isEmpty())
-        .sorted(Comparator.comparingLong(NemesisEvent::startNanos))
-        .forEach(
-            event -> {
-              if (steps.filter(it -> it.includes(event.fault())).isPresent()) {
-                named.append("# ").append(line(event));
-              } else if (event.startNanos() < healedNanos) {
-                text.append(line(event));
-              }
-            });
+    for (NemesisEvent event : endedByStart()) {
+      if (!event.cause().isEmpty()) {
+        continue;
+      }
+      if (steps.filter(it -> it.includes(event.fault())).isPresent()) {
+        named.append("# ").append(line(event));
+      } else if (event.startNanos() < healedNanos) {
+        text.append(line(event));
+      }
+    }
     return text
         + steps.map(TestSteps::lines).orElse("")
         + (named.isEmpty() ? "" : "\n# The steps injected these faults:\n" + named);
@@ -724,14 +680,10 @@ final class NemesisRecorder implements NemesisListener {
   private String line(NemesisEvent event) {
     long start = scheduleMillis(event.startNanos());
     long end = event.endNanos().orElseThrow();
+    long millis = Math.max(1, end / 1_000_000 - event.startNanos() / 1_000_000);
+    long until = hasProcedure(event.fault()) ? scheduleMillis(end) : start + millis;
     return FaultSchedule.line(
-        start,
-        runsAlone(event.fault())
-            ? start + 1000
-            : hasProcedure(event.fault())
-                ? scheduleMillis(end)
-                : start + Math.max(1, end / 1_000_000 - event.startNanos() / 1_000_000),
-        event.fault());
+        start, runsAlone(event.fault()) ? start + 1000 : until, event.fault());
   }
 
   private long scheduleMillis(long nanos) {

@@ -129,12 +129,9 @@ record QuorumCheck(
               if (isolation.replaceBy(step.isolation().orElseThrow(), fullNanos())) {
                 write(quorum, clock.getAsLong() + timeoutNanos);
               }
-              journal.add(
-                  new QuorumIsolation(
-                      quorum.stream().sorted().toList(),
-                      startNanos,
-                      clock.getAsLong(),
-                      isFull && !isCancelled.getAsBoolean()));
+              List<String> sorted = quorum.stream().sorted().toList();
+              boolean hadFullTime = isFull && !isCancelled.getAsBoolean();
+              journal.add(new QuorumIsolation(sorted, startNanos, clock.getAsLong(), hadFullTime));
             });
   }
 

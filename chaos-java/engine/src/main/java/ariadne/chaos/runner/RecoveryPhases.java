@@ -37,19 +37,14 @@ record RecoveryPhases(
   /** Returns whether a node is worth reading, because it responded to its last probes. */
   Predicate<String> readableNodes() {
     Lab lab = round.lab();
-    Optional<RecoveryCheck> check = round.journal().last(RecoveryCheck.class);
-    LastAnswers answers =
-        LastAnswers.since(
-            check.map(RecoveryCheck::healedNanos).orElse(0L),
-            RequestPurpose.RECOVERY,
-            round.serving().requests().all());
+    RecoveryCheck check = round.journal().last(RecoveryCheck.class).orElse(null);
+    if (check == null) {
+      return node -> lab.isRunning(node) && lab.listens(node);
+    }
+    List<RecordedRequest> probes = round.serving().requests().all();
+    LastAnswers answers = LastAnswers.since(check.healedNanos(), RequestPurpose.RECOVERY, probes);
     return node ->
-        check
-            .map(
-                it ->
-                    it.nodes().get(lab.nodes().indexOf(node)).listening()
-                        && !answers.isSilent(node))
-            .orElseGet(() -> lab.isRunning(node) && lab.listens(node));
+        check.nodes().get(lab.nodes().indexOf(node)).listening() && !answers.isSilent(node);
   }
 
   /** Only a cluster that has recovered gets further failovers, because they could revive a node. */
@@ -87,15 +82,12 @@ record RecoveryPhases(
     writes = writes.isEmpty() ? round.serving().writeProbe().stream().toList() : writes;
     if (!writes.isEmpty() && watch.health().failures().isEmpty()) {
       round.output().status("checking that each node can be part of a quorum");
-      new QuorumCheck(
-              round.reads(),
-              round.journal(),
-              writes,
-              work -> {
-                nemesis.withIsolations(limits.get(), work);
-                return supervisor.awaitRecovery(watch).failures().isEmpty();
-              },
-              round::isInterrupted)
+      QuorumCheck.IsolatedCluster cluster =
+          work -> {
+            nemesis.withIsolations(limits.get(), work);
+            return supervisor.awaitRecovery(watch).failures().isEmpty();
+          };
+      new QuorumCheck(round.reads(), round.journal(), writes, cluster, round::isInterrupted)
           .run(limits.get(), round.lab().nodes());
     }
   }

@@ -129,10 +129,8 @@ final class RoundObserver {
     round.attempt(() -> last.addAll(runs.end(lab::runs, round.clock())));
     if (lab instanceof TrafficSource source && round.plan().nodes() > 1) {
       boolean hasProxies = lab.name().equals(LabKind.PROXY.label());
-      round.attempt(
-          () ->
-              last.add(
-                  new LinkEffects(source.peerTraffic(round.clock().originNanos()), hasProxies)));
+      long originNanos = round.clock().originNanos();
+      round.attempt(() -> last.add(new LinkEffects(source.peerTraffic(originNanos), hasProxies)));
     }
     boolean isBroken = false;
     if (lab instanceof FaultyDisks disks) {
@@ -143,12 +141,11 @@ final class RoundObserver {
     }
     last.add(host(isBroken));
     last.add(new LabMessages(round.cluster().messages()));
+    List<String> logFiles = round.plan().target().folder().list("log-file");
+    List<String> warnings = LogFileWarnings.of(logFiles, copiers);
     last.add(
         new ClusterTotals(
-            description.toString(),
-            round.cluster().samples(),
-            events.counts(),
-            LogFileWarnings.of(round.plan().target().folder().list("log-file"), copiers)));
+            description.toString(), round.cluster().samples(), events.counts(), warnings));
     JvmExit.blockIfBegun(); // Nodes that the exit has killed must not get a verdict.
     synchronized (this) {
       journal.addAll(last);

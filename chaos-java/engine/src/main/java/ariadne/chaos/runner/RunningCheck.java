@@ -136,14 +136,9 @@ final class RunningCheck implements AutoCloseable {
     if (judge.add(ops) || hasExits || !crashes.isEmpty()) {
       AnswerRules answers = round.cluster().answers();
       List<NodeRun> runs = hasExits || !answers.rows().isEmpty() ? observer.runs() : List.of();
+      List<LoggedCrash> logged = List.copyOf(crashes.values());
       Evidence evidence =
-          judge.evidence(
-              nanos,
-              faults.get(),
-              runs,
-              answers,
-              List.copyOf(crashes.values()),
-              observer.host(false));
+          judge.evidence(nanos, faults.get(), runs, answers, logged, observer.host(false));
       judge.proved(evidence).stream().filter(this::isSettled).forEach(it -> report(it, evidence));
     }
   }
@@ -170,18 +165,12 @@ final class RunningCheck implements AutoCloseable {
     if (closed.getCount() > 0 && !hasAnnounced) {
       hasAnnounced = true;
       FindingText text = new FindingText(evidence, plan.contract());
+      var tags = FindingTags.of(finding);
       proofs.accept(
           new StoredFinding(
-              finding,
-              FindingStatus.NEW,
-              FindingTags.of(finding),
-              text.title(finding),
-              text.sentence(finding),
-              "."));
-      round.event(
-          "FAILED: "
-              + text.name(finding)
-              + (plan.stopGoal().equals(StopGoal.NONE) ? "; --fail-fast would stop here" : ""));
+              finding, FindingStatus.NEW, tags, text.title(finding), text.sentence(finding), "."));
+      String hint = plan.stopGoal().equals(StopGoal.NONE) ? "; --fail-fast would stop here" : "";
+      round.event("FAILED: " + text.name(finding) + hint);
     }
     if (plan.stopGoal().isMetBy(finding, evidence)) {
       hasMetGoal = true;

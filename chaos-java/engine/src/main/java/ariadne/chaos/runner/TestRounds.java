@@ -45,6 +45,7 @@ final class TestRounds implements ClusterListener {
   private final TestOutput output;
   private final JournalWriter writer;
   private final Consumer<StoredFinding> proofs;
+  private final RoundRuns runs;
   private final RoundClock clock = new RoundClock();
   private final RequestRecorder requests = new RequestRecorder(clock);
 
@@ -87,6 +88,7 @@ final class TestRounds implements ClusterListener {
     this.lab = lab;
     this.connector = connector;
     this.output = output;
+    this.runs = new RoundRuns(lab.nodes());
   }
 
   /** Starts the cluster, and returns the last round. */
@@ -104,18 +106,17 @@ final class TestRounds implements ClusterListener {
     try (LogRecorder logs = new LogRecorder(outputs, copiers);
         ClusterUnderTest cluster = connector.connect(lab, plan, this)) {
       ServingCluster serving = new ServingCluster(plan, lab, cluster, requests, output);
-      RoundRuns runs = new RoundRuns(lab.nodes());
       try {
         serving.start(clock);
       } catch (UnavailableCluster e) {
-        Obstacle obstacle = new Obstacle(ObstacleKind.NO_REQUESTS, e.getMessage());
-        return unstarted(serving, runs, copiers, logs, Optional.of(obstacle));
+        return unstarted(
+            serving, copiers, logs, new Obstacle(ObstacleKind.NO_REQUESTS, e.getMessage()));
       } catch (BadInput e) {
         if (!serving.hasCrashed()) {
           throw e;
         }
         output.warn("the workload did not begin: " + e.getMessage());
-        return unstarted(serving, runs, copiers, logs, Optional.empty());
+        return unstarted(serving, copiers, logs);
       }
       TestSpec next = serving.plan();
       NodeOperator operator = new NodeOperator(next, lab, serving, this);
@@ -141,20 +142,15 @@ final class TestRounds implements ClusterListener {
 
   /** A crash before the workload gets a verdict too, and so does a cluster without a leader. */
   private RoundRecord unstarted(
-      ServingCluster serving,
-      RoundRuns runs,
-      List<LogCopier> copiers,
-      LogRecorder logs,
-      Optional<Obstacle> unavailability)
+      ServingCluster serving, List<LogCopier> copiers, LogRecorder logs, Obstacle... obstacles)
       throws InterruptedException {
     TestSpec first = plan.withWorkload(plan.workloads().getFirst());
     Workload workload = first.newWorkload(operation -> true);
     NodeOperator operator = new NodeOperator(first, lab, serving, this);
+    RunningRound running = round(first, serving, 0, workload, CoverageGoal.NONE);
     RecordedTest recorded =
-        new TestRunner(
-                round(first, serving, 0, workload, CoverageGoal.NONE), operator, runs, copiers)
-            .recordUnstarted(writer);
-    unavailability.ifPresent(recorded.journal()::add);
+        new TestRunner(running, operator, runs, copiers).recordUnstarted(writer);
+    recorded.journal().addAll(List.of(obstacles));
     store(logs);
     return new RoundRecord(0, first, workload, recorded, plan.workloads(), CoverageGoal.NONE);
   }

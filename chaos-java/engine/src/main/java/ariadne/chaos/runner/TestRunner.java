@@ -8,6 +8,7 @@ import ariadne.chaos.analysis.JournalEntries.RoundStart;
 import ariadne.chaos.analysis.JournalEntries.WorkloadEnd;
 import ariadne.chaos.analysis.RecordedTest;
 import ariadne.chaos.cluster.ClusterUnderTest;
+import ariadne.chaos.cluster.NodeProber;
 import ariadne.chaos.cluster.ServingCluster;
 import ariadne.chaos.cluster.Supervisor;
 import ariadne.chaos.evidence.RequestPurpose;
@@ -18,6 +19,7 @@ import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.process.InterruptHandler;
 import ariadne.chaos.results.RunResult.StoredFinding;
 import ariadne.chaos.runner.RunningRound.LabStep;
+import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.RoundDatabase;
 import java.io.IOException;
 import java.util.List;
@@ -44,14 +46,9 @@ final class TestRunner {
     plan = round.plan();
     cluster = round.cluster();
     journal = round.journal();
+    NodeProber prober = round.serving().prober();
     supervisor =
-        new Supervisor(
-            plan,
-            round.lab(),
-            round.serving().prober(),
-            round.clock(),
-            round::checkAlarm,
-            round::event);
+        new Supervisor(plan, round.lab(), prober, round.clock(), round::checkAlarm, round::event);
     stalls = new StallMeter(round.clock(), !plan.program().hasCostlyClients());
     nemesis =
         new NemesisRecorder(
@@ -72,6 +69,7 @@ final class TestRunner {
 
   private List<RoundPhase> phases(WorkloadPhase workload) {
     boolean isRemote = plan.hosts().isRemote();
+    boolean isFirst = round.number() == 0;
     return List.of(
         new RoundPhase("workload", () -> true, workload::run),
         // The user's machines must be left in working order in any case.
@@ -84,10 +82,7 @@ final class TestRunner {
         new RoundPhase("convergence", this::goesOn, this::awaitSameState),
         new RoundPhase("final-reads", this::goesOn, this::finalReads),
         // The chains of later rounds would hold what no client of the round has written.
-        new RoundPhase(
-            "chains",
-            () -> goesOn() && round.number() == 0,
-            () -> journal.addAll(cluster.chains())),
+        new RoundPhase("chains", () -> goesOn() && isFirst, () -> journal.addAll(cluster.chains())),
         new RoundPhase("final-updates", this::mayProbe, recovery::checkKeys),
         // A replay could not repeat the isolations of the next phase.
         new RoundPhase(
@@ -152,13 +147,7 @@ final class TestRunner {
     for (String workload : round.number() == 0 ? serving.workloads() : List.<String>of()) {
       KeyProbes.calibrate(round, workload);
     }
-    round
-        .workload()
-        .setUp(
-            nodes.size(),
-            node ->
-                RoundDatabase.of(
-                    serving.client(RequestPurpose.SET_UP, nodes.get(node)), round.number()));
+    round.workload().setUp(nodes.size(), node -> setUpClient(nodes.get(node)));
     InterruptHandler.onFirst(
         () -> {
           journal.add(new Interruption(round.clock().getAsLong()));
@@ -172,6 +161,10 @@ final class TestRunner {
     if (round.number() > 0) {
       cluster.prepareRound();
     }
+  }
+
+  private Database setUpClient(String node) {
+    return RoundDatabase.of(round.serving().client(RequestPurpose.SET_UP, node), round.number());
   }
 
   /** Begins the journal, after the clock has been set back by this much. */

@@ -207,18 +207,16 @@ public final class WholeTest {
   }
 
   private void printPlan(LabFactory labFactory) throws IOException {
-    output.print(
-        "test",
-        String.format(
-            "%s, %s, %s, %d s, seed %d%s",
-            plan.testName(),
-            ReportFormatter.counted(plan.nodes(), "node"),
-            ReportFormatter.counted(plan.concurrency(), "client"),
-            plan.timeLimitSeconds(),
-            plan.seed(),
-            plan.snapshotBlocks() == 0
-                ? ""
-                : ", a snapshot every " + plan.snapshotBlocks() + " blocks"));
+    String size =
+        "%s, %s, %s, %d s, seed %d"
+            .formatted(
+                plan.testName(),
+                ReportFormatter.counted(plan.nodes(), "node"),
+                ReportFormatter.counted(plan.concurrency(), "client"),
+                plan.timeLimitSeconds(),
+                plan.seed());
+    String snapshots = ", a snapshot every " + plan.snapshotBlocks() + " blocks";
+    output.print("test", plan.snapshotBlocks() == 0 ? size : size + snapshots);
     output.print(
         "nemesis",
         !plan.schedule().isEmpty()
@@ -246,14 +244,9 @@ public final class WholeTest {
       StoreDirectory store,
       JournalWriter writer)
       throws IOException, InterruptedException {
-    try (Lab lab =
-        labFactory
-            .opener()
-            .open(
-                labFactory.opener().names(plan.nodes()),
-                "lab-" + plan.seed(),
-                store.path(),
-                plan.snapshotBlocks())) {
+    List<String> nodes = labFactory.opener().names(plan.nodes());
+    String name = "lab-" + plan.seed();
+    try (Lab lab = labFactory.opener().open(nodes, name, store.path(), plan.snapshotBlocks())) {
       TestSpec supported = withoutUnsupportedDefaults(lab);
       supported.choices().forEach(it -> lab.mechanism(it.kind()));
       Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class); // Later rounds may draw others.
@@ -285,12 +278,11 @@ public final class WholeTest {
 
   /** Only an open lab knows whether this machine lets it step clocks and cut the power. */
   private TestSpec withoutUnsupportedDefaults(Lab lab) {
+    boolean hasDefaults = !plan.namesFaults() && FailoverDefaults.hasDefaultFaults(plan);
     Set<FaultKind> omitted = EnumSet.noneOf(FaultKind.class);
     for (FaultKind kind :
         List.of(FaultKind.CLOCK, FaultKind.POWER, FaultKind.DELAY, FaultKind.LATE)) {
-      if (!plan.namesFaults()
-          && FailoverDefaults.hasDefaultFaults(plan)
-          && plan.faultKinds().contains(kind)) {
+      if (hasDefaults && plan.faultKinds().contains(kind)) {
         try {
           lab.prepare(Set.of(kind));
         } catch (BadInput e) {

@@ -47,9 +47,8 @@ record WorkloadPhase(
       nemesis.start(round.clock().originNanos());
       check.start();
       boolean isEarly = watch(workers);
-      round
-          .journal()
-          .add(new WorkloadEnd(Math.min(round.clock().getAsLong(), endNanos()), isEarly));
+      long nanos = Math.min(round.clock().getAsLong(), endNanos());
+      round.journal().add(new WorkloadEnd(nanos, isEarly));
     } finally {
       if (!nemesis.activeFaults().isEmpty()) {
         round.output().status("healing");
@@ -82,13 +81,7 @@ record WorkloadPhase(
             goal, round.plan().timeLimitSeconds(), () -> observer.tally(nemesis.failovers()));
     while ((clock.getAsLong() < endNanos() || nemesis.isInProcedure()) && recorder.isOpen()) {
       round.cluster().newLeader().ifPresent(this::leads);
-      round.attempt(
-          () ->
-              nemesis.forEachFreeNode(
-                  node -> {
-                    check.watch(node);
-                    supervisor.restartIfExited(node, nemesis.endedCount());
-                  }));
+      round.attempt(() -> nemesis.forEachFreeNode(this::supervise));
       TimeUnit.MILLISECONDS.sleep(200);
       long scheduleMillis = (clock.getAsLong() - nemesis.stalledNanos()) / 1_000_000;
       progress.second((int) (scheduleMillis / 1000));
@@ -103,6 +96,11 @@ record WorkloadPhase(
       }
     }
     return false;
+  }
+
+  private void supervise(String node) {
+    check.watch(node);
+    supervisor.restartIfExited(node, nemesis.endedCount());
   }
 
   private void leads(String node) {

@@ -62,16 +62,12 @@ public record InjectedFault(
 
   /** The same fault, once its intervals are known. It hits only these nodes. */
   public InjectedFault holding(List<String> hit, List<FaultSpan> held) {
+    return copy(hit, endNanos, Optional.of(held));
+  }
+
+  private InjectedFault copy(List<String> hit, long until, Optional<List<FaultSpan>> held) {
     return new InjectedFault(
-        kind,
-        hit,
-        startNanos,
-        endNanos,
-        description,
-        aftermath,
-        diskErrors,
-        effectNanos,
-        Optional.of(held));
+        kind, hit, startNanos, until, description, aftermath, diskErrors, effectNanos, held);
   }
 
   /** A fault whose end is unknown. A disk fault may have returned an error to each node. */
@@ -92,16 +88,7 @@ public record InjectedFault(
             .mapToLong(FaultSpan::toNanos)
             .findFirst()
             .orElse(endNanos);
-    return new InjectedFault(
-        kind,
-        nodes,
-        startNanos,
-        untilNanos,
-        description,
-        aftermath,
-        diskErrors,
-        effectNanos,
-        spans);
+    return copy(nodes, untilNanos, spans);
   }
 
   /** The links of a partition; empty if they are not known, or if any of them leaked. */

@@ -93,31 +93,17 @@ public record NodeRun(
   }
 
   public NodeRun withLastWrite(Optional<Long> nanos) {
-    return new NodeRun(
-        node,
-        startNanos,
-        listeningNanos,
-        nanos,
-        endNanos,
-        end,
-        exitCode,
-        reason,
-        lastLines,
-        fatalTrace);
+    return copy(nanos, reason, lastLines, fatalTrace);
   }
 
   public NodeRun withLog(String newReason, List<String> lines, Optional<FatalTrace> trace) {
+    return copy(lastWriteNanos, newReason, lines, trace);
+  }
+
+  private NodeRun copy(
+      Optional<Long> write, String why, List<String> lines, Optional<FatalTrace> trace) {
     return new NodeRun(
-        node,
-        startNanos,
-        listeningNanos,
-        lastWriteNanos,
-        endNanos,
-        end,
-        exitCode,
-        newReason,
-        lines,
-        trace);
+        node, startNanos, listeningNanos, write, endNanos, end, exitCode, why, lines, trace);
   }
 
   /**

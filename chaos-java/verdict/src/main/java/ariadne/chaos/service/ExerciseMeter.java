@@ -134,15 +134,10 @@ public final class ExerciseMeter {
         windows.clear(window(Math.max(0, outage.endNanos() - margin)), windows());
       }
       certain.or(windows);
-      outage
-          .confirmed()
-          .ifPresent(
-              span -> {
-                BitSet confirmed = windowsOf(outage);
-                confirmed.clear(0, nearestWindow(span.startNanos()));
-                confirmed.clear(nearestWindow(span.endNanos()), windows() + 1);
-                certain.or(confirmed);
-              });
+      if (outage.confirmed().isPresent()) {
+        TimeSpan span = outage.confirmed().get();
+        certain.or(common(windowsOf(outage), nearestWindows(span.startNanos(), span.endNanos())));
+      }
     }
     return certain;
   }
@@ -171,12 +166,7 @@ public final class ExerciseMeter {
     Consumer<List<RecordedRequest>> ended =
         run -> {
           if (run != null && isOfAllNodes(run)) {
-            BitSet windows = new BitSet();
-            windows.set(
-                nearestWindow(run.getFirst().startNanos()),
-                Math.max(
-                    nearestWindow(run.getFirst().startNanos()),
-                    nearestWindow(run.getLast().endNanos())));
+            BitSet windows = nearestWindows(run.getFirst().startNanos(), run.getLast().endNanos());
             windows.and(available);
             if (!windows.isEmpty()) {
               byKey.computeIfAbsent(run.getFirst().key(), key -> new BitSet()).or(windows);
@@ -254,6 +244,13 @@ public final class ExerciseMeter {
 
   private int window(long nanos) {
     return (int) (nanos / windowNanos);
+  }
+
+  /** The windows between these times, each rounded to the nearest start of a window. */
+  private BitSet nearestWindows(long fromNanos, long toNanos) {
+    BitSet windows = new BitSet();
+    windows.set(nearestWindow(fromNanos), nearestWindow(Math.max(fromNanos, toNanos)));
+    return windows;
   }
 
   /** The window whose start is nearest. */

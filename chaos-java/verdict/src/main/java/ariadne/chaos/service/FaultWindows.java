@@ -29,17 +29,16 @@ public final class FaultWindows {
 
   /** Whether the window of any fault overlaps this time. */
   boolean overlap(long fromNanos, long toNanos) {
-    return faults.stream()
-        .anyMatch(
-            it ->
-                it.startNanos() <= toNanos && fromNanos <= it.endNanos() + Thresholds.GRACE_NANOS);
+    return faults.stream().anyMatch(it -> overlaps(it, fromNanos, toNanos));
+  }
+
+  private static boolean overlaps(InjectedFault fault, long fromNanos, long toNanos) {
+    return fault.startNanos() <= toNanos && fromNanos <= fault.endNanos() + Thresholds.GRACE_NANOS;
   }
 
   /** The faults whose windows contain this time, the latest first. */
   public List<InjectedFault> at(long nanos) {
-    return faults.reversed().stream()
-        .filter(it -> new FaultWindows(List.of(it)).overlap(nanos, nanos))
-        .toList();
+    return faults.reversed().stream().filter(it -> overlaps(it, nanos, nanos)).toList();
   }
 
   /** How much of this time lies in no window. */

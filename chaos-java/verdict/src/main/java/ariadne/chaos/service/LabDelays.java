@@ -54,11 +54,9 @@ public record LabDelays(List<TimeSpan> stalls, Optional<List<TimeSpan>> writePau
 
   /** For how long the lab stalled between these times. */
   public long within(long fromNanos, long toNanos) {
+    TimeSpan start = new TimeSpan(fromNanos, fromNanos);
     int found =
-        Collections.binarySearch(
-            stalls,
-            new TimeSpan(fromNanos, fromNanos),
-            Comparator.comparingLong(TimeSpan::endNanos));
+        Collections.binarySearch(stalls, start, Comparator.comparingLong(TimeSpan::endNanos));
     long sum = 0;
     for (int i = found < 0 ? -found - 1 : found;
         i < stalls.size() && stalls.get(i).startNanos() < toNanos;

@@ -69,21 +69,16 @@ public final class NodeOutages {
             .ifPresent(found::add);
       }
     }
-    Stream.concat(exercise.silences().stream(), Stream.of(exercise.longestOutage()))
-        .filter(it -> isTooLong(it.startNanos(), it.startNanos() + it.lengthNanos()))
-        .filter(it -> found.stream().allMatch(other -> other.type() == OutageType.UNRELIABLE))
-        .findFirst()
-        .map(
-            it ->
-                new NodeOutage(
-                    OutageType.TOO_LONG,
-                    nodes,
-                    it.kind(),
-                    it.startNanos(),
-                    it.startNanos() + it.lengthNanos(),
-                    0,
-                    ""))
-        .ifPresent(found::add);
+    for (var it :
+        Stream.concat(exercise.silences().stream(), Stream.of(exercise.longestOutage())).toList()) {
+      long from = it.startNanos();
+      long to = from + it.lengthNanos();
+      if (isTooLong(from, to)
+          && found.stream().allMatch(other -> other.type() == OutageType.UNRELIABLE)) {
+        found.add(new NodeOutage(OutageType.TOO_LONG, nodes, it.kind(), from, to, 0, ""));
+        break;
+      }
+    }
     return found;
   }
 
@@ -101,17 +96,14 @@ public final class NodeOutages {
       return Optional.empty();
     }
     long lastNanos = failed.getLast().startNanos();
+    List<Long> restarts =
+        all.stream().map(NodeRun::startNanos).filter(it -> it > run.startNanos()).toList();
     return requests.stream()
         .filter(it -> it.asked().equals(run.node()) && it.startNanos() > lastNanos)
         .filter(it -> it.isAnswered() && !it.isReadiness())
         .findFirst()
         .map(RecordedRequest::endNanos)
-        .filter(
-            answered ->
-                all.stream()
-                    .map(NodeRun::startNanos)
-                    .filter(start -> start > run.startNanos())
-                    .anyMatch(start -> start <= answered && answered - start < stuckNanos))
+        .filter(end -> restarts.stream().anyMatch(it -> it <= end && end - it < stuckNanos))
         .map(answered -> outage(OutageType.CURED, "request", failed));
   }
 

@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -173,12 +172,9 @@ public final class Outages {
               new Outage(kind, answeredNanos, sinceNanos, nanos, isAnswered, Optional.empty());
         }
       } else {
-        outage(nanos, answerer, isAnswered)
-            .ifPresent(
-                it -> {
-                  ended.add(it);
-                  usualNanos -= it.lengthNanos();
-                });
+        Optional<Outage> outage = outage(nanos, answerer, isAnswered);
+        outage.ifPresent(ended::add);
+        usualNanos -= outage.map(Outage::lengthNanos).orElse(0L);
       }
       failing.clear();
       rejections = 0;
@@ -207,29 +203,25 @@ public final class Outages {
         return Optional.of(
             new Outage(kind, answeredNanos, sinceNanos, nanos, isAnswered, confirmedBy(answerer)));
       }
-      OptionalLong hungNanos =
-          log.open().stream()
-              .filter(
-                  it ->
-                      isHang(it, nanos)
-                          || (it.asked().equals(answerer)
-                              && isLate(Math.max(sinceNanos, it.startNanos()), nanos)))
-              .mapToLong(RecordedRequest::startNanos)
-              .min();
-      long from =
-          Math.max(
-              sinceNanos,
-              failing.values().stream()
-                  .mapToLong(TimeSpan::startNanos)
-                  .reduce(hungNanos.orElse(Long.MAX_VALUE), Math::min));
-      long to =
-          hungNanos.isPresent()
-              ? nanos
-              : Math.min(
-                  nanos, failing.values().stream().mapToLong(TimeSpan::endNanos).max().orElse(-1));
-      if (rejections < Thresholds.MIN_REJECTIONS && !hasHung && hungNanos.isEmpty()) {
+      long from = Long.MAX_VALUE;
+      long to = -1;
+      boolean hangs = false;
+      for (RecordedRequest it : log.open()) {
+        boolean isOverdue = isLate(Math.max(sinceNanos, it.startNanos()), nanos);
+        if (isHang(it, nanos) || (it.asked().equals(answerer) && isOverdue)) {
+          hangs = true;
+          from = Math.min(from, it.startNanos());
+        }
+      }
+      if (rejections < Thresholds.MIN_REJECTIONS && !hasHung && !hangs) {
         return Optional.empty();
       }
+      for (TimeSpan span : failing.values()) {
+        from = Math.min(from, span.startNanos());
+        to = Math.max(to, span.endNanos());
+      }
+      from = Math.max(sinceNanos, from);
+      to = hangs ? nanos : Math.min(nanos, to);
       return Optional.of(
           new Outage(
               kind, answeredNanos, from, to, isAnswered && to == nanos, confirmedBy(answerer)));
@@ -325,11 +317,8 @@ public final class Outages {
   long resolutionNanos(long availableNanos) {
     return meters.values().stream()
         .filter(it -> it.answers > 0)
-        .mapToLong(
-            it ->
-                Math.min(
-                    availableNanos,
-                    Thresholds.GAPS_PER_VISIBLE_OUTAGE * availableNanos / it.answers))
+        .mapToLong(it -> Thresholds.GAPS_PER_VISIBLE_OUTAGE * availableNanos / it.answers)
+        .map(nanos -> Math.min(availableNanos, nanos))
         .reduce(windowNanos, Math::max);
   }
 

@@ -59,11 +59,8 @@ public final class QuorumTimes {
       if (run.end() == NodeRun.RunEnd.EXITED
           || run.end() != NodeRun.RunEnd.STILL_RUNNING && run.listeningNanos().isPresent()) {
         long downNanos = run.listeningNanos().isPresent() ? run.endNanos() : run.startNanos();
-        disruptions.add(
-            new Disruption(
-                FaultSpan.ofNode(
-                    run.node(), downNanos, nextStarts.getOrDefault(run.node(), workedNanos)),
-                false));
+        long upNanos = nextStarts.getOrDefault(run.node(), workedNanos);
+        disruptions.add(new Disruption(FaultSpan.ofNode(run.node(), downNanos, upNanos), false));
       }
       nextStarts.put(run.node(), run.startNanos());
     }
@@ -76,10 +73,9 @@ public final class QuorumTimes {
     // After a late message, one end of a connection does not know that it is broken.
     boolean isLossy = kind == FaultKind.LOSS || kind == FaultKind.LATE;
     if (kind.traits().stopsNodes() || kind == FaultKind.PARTITION || isLossy) {
-      disruptions.add(
-          new Disruption(
-              new FaultSpan(span.node(), span.peer(), fault.startNanos(), span.toNanos(), false),
-              isLossy));
+      var whole =
+          new FaultSpan(span.node(), span.peer(), fault.startNanos(), span.toNanos(), false);
+      disruptions.add(new Disruption(whole, isLossy));
     }
   }
 

@@ -165,19 +165,15 @@ public final class RecoveryModel {
                     .thenComparing(RecordedRequest::outcome)
                     .thenComparingLong(it -> onset(List.of(it), Long.MIN_VALUE)));
     ReplyOutcome outcome = worst.map(RecordedRequest::outcome).orElse(ReplyOutcome.NO_ANSWER);
+    boolean isUnclear = outcome == ReplyOutcome.NOT_SENT || outcome == ReplyOutcome.DROPPED;
+    NodeSymptom symptom =
+        outcome == ReplyOutcome.REJECTED ? NodeSymptom.REJECTS : NodeSymptom.NO_ANSWER;
     return new NodeFailure(
         node,
-        !node.running()
-            ? NodeSymptom.DOWN
-            : worst.isEmpty()
-                ? NodeSymptom.NOT_LISTENING
-                : outcome == ReplyOutcome.REJECTED ? NodeSymptom.REJECTS : NodeSymptom.NO_ANSWER,
+        !node.running() ? NodeSymptom.DOWN : worst.isEmpty() ? NodeSymptom.NOT_LISTENING : symptom,
         worst,
         extent(broken, now),
-        node.running()
-            && (isBusy(node)
-                || outcome == ReplyOutcome.NOT_SENT
-                || outcome == ReplyOutcome.DROPPED),
+        node.running() && (isBusy(node) || isUnclear),
         onset(broken, Long.MIN_VALUE),
         firstFaultNanos == Long.MAX_VALUE
             || onset(broken, firstFaultNanos - Thresholds.GRACE_NANOS) < firstFaultNanos);

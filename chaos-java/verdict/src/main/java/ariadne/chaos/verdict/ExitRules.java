@@ -82,13 +82,12 @@ record ExitRules(Evidence evidence, Contract contract) {
     if (fault.isPresent()) {
       return finding.after(fault).allowedBy(contract.declared(ContractKey.MAY_EXIT));
     }
-    return faults.isEmpty()
-            || contract.mayExit().never()
-            || finding.type() == FindingType.RUNTIME_ERROR
-        ? finding
-        : finding.declarableBy(
-            contract.proposed(
-                ContractKey.MAY_EXIT, contract.mayExit().extendedBy(faults.getFirst().kind())));
+    DeclaredFaults mayExit = contract.mayExit();
+    if (faults.isEmpty() || mayExit.never() || finding.type() == FindingType.RUNTIME_ERROR) {
+      return finding;
+    }
+    String extended = mayExit.extendedBy(faults.getFirst().kind());
+    return finding.declarableBy(contract.proposed(ContractKey.MAY_EXIT, extended));
   }
 
   private static TestFinding finding(FindingType type, NodeRun run) {

@@ -18,7 +18,6 @@ import ariadne.chaos.verdict.TestFinding.ProbeBasis;
 import ariadne.chaos.verdict.TestFinding.QuorumBasis;
 import ariadne.faults.FaultKind;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -56,9 +55,9 @@ final class RecoveryRules {
     }
     boolean hasQuorum = health.rolesWithoutQuorum().isEmpty();
     if (health.down().isEmpty()) { // Else the others were not given their full time.
-      health
-          .inconclusive()
-          .forEach(node -> findings.add(finding(FindingType.SLOW_RECOVERY, List.of(node))));
+      for (NodeFailure node : health.inconclusive()) {
+        findings.add(finding(FindingType.SLOW_RECOVERY, List.of(node)));
+      }
     }
     List<NodeFailure> failing = health.down().isEmpty() ? health.stuck() : health.down();
     if (failing.isEmpty()) {
@@ -116,21 +115,19 @@ final class RecoveryRules {
       return Optional.empty();
     }
     Optional<InjectedFault> declared = contract.needsRestart().firstOf(evidence.faults());
-    return trials.stream()
-        .filter(it -> it.isolation().hadFullTime() && !Collections.disjoint(it.quorum(), silent))
-        .findFirst()
-        .map(
-            trial ->
-                TestFinding.of(
-                    FindingType.DEAD_REPLICA,
-                    trial.quorum().stream().filter(silent::contains).toList(),
-                    trial.isolation().endNanos(),
-                    new QuorumBasis(trial)))
-        .map(
-            it ->
-                declared.isPresent()
-                    ? it.after(declared).allowedBy(contract.declared(ContractKey.NEEDS_RESTART))
-                    : it.declarableBy(contract.proposed(ContractKey.QUORUM, "all")));
+    for (QuorumTrial trial : trials) {
+      List<String> dead = trial.quorum().stream().filter(silent::contains).toList();
+      if (trial.isolation().hadFullTime() && !dead.isEmpty()) {
+        long nanos = trial.isolation().endNanos();
+        TestFinding it =
+            TestFinding.of(FindingType.DEAD_REPLICA, dead, nanos, new QuorumBasis(trial));
+        return Optional.of(
+            declared.isPresent()
+                ? it.after(declared).allowedBy(contract.declared(ContractKey.NEEDS_RESTART))
+                : it.declarableBy(contract.proposed(ContractKey.QUORUM, "all")));
+      }
+    }
+    return Optional.empty();
   }
 
   private TestFinding excused(List<NodeFailure> nodes) {
@@ -219,16 +216,11 @@ final class RecoveryRules {
   private TestFinding finding(FindingType type, List<NodeFailure> nodes) {
     NodeFailure first = nodes.getFirst();
     List<NodeRun> runs = evidence.runsOf(first.node());
-    Optional<InjectedFault> damage =
-        health
-            .doubt(first)
-            .filter(it -> nodes.stream().allMatch(node -> health.doubt(node).isPresent()));
-    TestFinding finding =
-        TestFinding.of(
-            type,
-            nodes.stream().map(NodeFailure::node).toList(),
-            first.check().nanos(),
-            new ProbeBasis(first, health.excusedNodes(), damage));
+    boolean allInDoubt = nodes.stream().allMatch(node -> health.doubt(node).isPresent());
+    Optional<InjectedFault> damage = allInDoubt ? health.doubt(first) : Optional.empty();
+    List<String> names = nodes.stream().map(NodeFailure::node).toList();
+    ProbeBasis basis = new ProbeBasis(first, health.excusedNodes(), damage);
+    TestFinding finding = TestFinding.of(type, names, first.check().nanos(), basis);
     FaultWindows earlier =
         new FaultWindows(evidence.faults().stream().filter(finding::mayFollow).toList());
     return finding.after(runs.isEmpty() ? Optional.empty() : earlier.lastBlow(runs));
