@@ -665,15 +665,16 @@ final class NemesisRecorder implements NemesisListener {
       if (!event.cause().isEmpty()) {
         continue;
       }
-      if (steps.filter(it -> it.includes(event.fault())).isPresent()) {
+      if (event.startNanos() >= healedNanos
+          || steps.filter(it -> it.includes(event.fault())).isPresent()) {
         named.append("# ").append(line(event));
-      } else if (event.startNanos() < healedNanos) {
+      } else {
         text.append(line(event));
       }
     }
     return text
         + steps.map(TestSteps::lines).orElse("")
-        + (named.isEmpty() ? "" : "\n# The steps injected these faults:\n" + named);
+        + (named.isEmpty() ? "" : "\n# The steps and the final reads had these faults:\n" + named);
   }
 
   /** A line needs a length, even if its fault takes no time on the schedule's clock. */
