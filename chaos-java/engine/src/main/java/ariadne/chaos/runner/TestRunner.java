@@ -144,7 +144,8 @@ final class TestRunner {
   private void prepare() throws InterruptedException {
     ServingCluster serving = round.serving();
     List<String> nodes = serving.clientNodes();
-    for (String workload : round.number() == 0 ? serving.workloads() : List.<String>of()) {
+    boolean calibrates = round.number() == 0 && plan.rate() > 0;
+    for (String workload : calibrates ? serving.workloads() : List.<String>of()) {
       KeyProbes.calibrate(round, workload);
     }
     round.workload().setUp(nodes.size(), node -> setUpClient(nodes.get(node)));
