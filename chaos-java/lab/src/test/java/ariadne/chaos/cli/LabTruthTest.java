@@ -176,9 +176,13 @@ final class LabTruthTest {
     // The faults of steps are comments.
     String schedule = Files.readString(test.resolve("schedule.txt")).replaceAll("# (?=\\d)", "");
     List<ScheduledFault> lines = FaultSchedule.parse(schedule, 600_000).faults();
-    assertThat(recorded).isNotEmpty().hasSameSizeAs(lines);
+    // The rotation's isolations are counted, but not in the schedule, since a replay has its own.
+    long worked = EdnMap.read(test.resolve("rounds.edn")).number("worked-nanos");
+    assertThat(lines).isNotEmpty().hasSizeLessThanOrEqualTo(recorded.size());
+    List<EdnMap> rotated = recorded.subList(lines.size(), recorded.size());
+    assertThat(rotated).allMatch(it -> it.number("start-nanos") > worked);
     boolean talks = !journal.between("heard", 0, Long.MAX_VALUE).isEmpty();
-    int counted = 0;
+    long counted = rotated.stream().filter(it -> !it.has("not-real")).count();
     for (int i = 0; i < lines.size(); i++) {
       Fault fault = lines.get(i).resolve(NODES, List.of());
       EdnMap times = recorded.get(i);
