@@ -13,6 +13,7 @@ import ariadne.command.ChildJvm;
 import ariadne.command.FileTrees;
 import ariadne.command.FreePorts;
 import ariadne.command.Launcher;
+import ariadne.command.PathReference;
 import ariadne.command.ProcessTrees;
 import ariadne.command.SecretFiles;
 import ariadne.command.Secrets;
@@ -58,6 +59,7 @@ final class DependencyRulesTest {
           ProcessTrees.class.getName(),
           SecretFiles.class.getName(),
           Secrets.class.getName(),
+          PathReference.class.getName(),
           ShellQuotes.class.getName(),
           TextFile.class.getName());
 

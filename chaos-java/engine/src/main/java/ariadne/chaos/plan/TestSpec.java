@@ -51,6 +51,7 @@ import java.util.stream.Stream;
  * @param startSeconds how long a node may take until it listens
  * @param rounds how often the test runs on one cluster, unless it fails earlier
  * @param pace how drawn faults follow each other
+ * @param isReplay whether the schedule repeats the faults of another test
  */
 public record TestSpec(
     String workload,
@@ -72,6 +73,7 @@ public record TestSpec(
     int rounds,
     FaultPace pace,
     StopGoal stopGoal,
+    boolean isReplay,
     TestTempo tempo,
     TestDemands demands) {
   /** The default of {@code store}. */
@@ -286,6 +288,7 @@ public record TestSpec(
     words.addAll(option("--seed", seed));
     addIf(rounds != 1, words, "--rounds", rounds);
     words.addAll(stopGoal.arguments());
+    addIf(isReplay, words, "--is-replay", true);
     addIf(!store.equals(DEFAULT_STORE), words, "--store", store);
     return words;
   }
@@ -377,6 +380,7 @@ public record TestSpec(
     public int rounds = rounds();
     public FaultPace pace = pace();
     public StopGoal stopGoal = stopGoal();
+    public boolean isReplay = isReplay();
     public IsolationLevel level = level();
     public TestDemands demands = demands();
     TestTempo tempo = tempo();
@@ -407,6 +411,7 @@ public record TestSpec(
         it.rounds,
         it.pace,
         it.stopGoal,
+        it.isReplay,
         it.tempo,
         it.demands);
   }

@@ -124,6 +124,7 @@ public record StoredPlan(
         rounds,
         pace,
         StopGoal.NONE,
+        /* isReplay= */ false,
         TestTempo.FIXED,
         TestDemands.NONE);
   }

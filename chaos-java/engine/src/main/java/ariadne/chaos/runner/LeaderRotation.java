@@ -58,13 +58,17 @@ final class LeaderRotation {
    */
   static Optional<FaultLimits> limits(TestSpec plan) {
     return isolations(plan)
-        .filter(it -> plan.pacesFailovers() || !plan.schedule().isEmpty())
+        .filter(it -> plan.schedule().isEmpty() ? plan.pacesFailovers() : repeatsFailovers(plan))
         .filter(it -> plan.contract().mayLagSeconds() == 0);
+  }
+
+  private static boolean repeatsFailovers(TestSpec plan) {
+    return plan.pace() == FaultPace.FAILOVER || !plan.readSchedule().steps().scenarios().isEmpty();
   }
 
   /**
    * The faults that may isolate nodes after the time limit: the test's own, unless excused. A
-   * schedule gets them only if it repeats failovers, since its author chose all other faults.
+   * schedule gets them only if it repeats a test or failovers, since its author chose all faults.
    */
   static Optional<FaultLimits> isolations(TestSpec plan) {
     List<String> own =
@@ -78,9 +82,7 @@ final class LeaderRotation {
     List<NemesisChoice> allowed =
         NemesisChoice.parse(String.join(",", FailoverDefaults.faults(plan.contract(), own)));
     boolean applies =
-        (plan.schedule().isEmpty()
-                || plan.pace() == FaultPace.FAILOVER
-                || !plan.readSchedule().steps().scenarios().isEmpty())
+        (plan.schedule().isEmpty() || plan.isReplay() || repeatsFailovers(plan))
             && !plan.hasRoles()
             && !plan.isOwnDatabase()
             && plan.nodes() >= FailoverDefaults.NODES

@@ -226,6 +226,7 @@ public final class TestFixture {
         1,
         FaultPace.SPACED,
         StopGoal.NONE,
+        /* isReplay= */ false,
         TestTempo.FIXED,
         TestDemands.NONE);
   }

@@ -74,6 +74,7 @@ final class EachNodeIsJudgedTest {
             rounds,
             pace,
             StopGoal.NONE,
+            /* isReplay= */ false,
             TestTempo.FIXED,
             TestDemands.NONE);
     TestOutput output =

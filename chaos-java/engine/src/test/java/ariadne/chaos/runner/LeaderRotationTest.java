@@ -38,8 +38,10 @@ import ariadne.faults.FaultSchedule;
 import ariadne.faults.FaultTiming;
 import ariadne.faults.NemesisChoice;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +50,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -149,6 +153,18 @@ final class LeaderRotationTest {
         .containsExactlyElementsOf(Stream.ofNullable(kind).toList());
   }
 
+  @Test
+  void theReplayOfTimedFaultsChecksTheQuorumsToo(@TempDir Path directory) throws IOException {
+    String text = FaultSchedule.FIRST_LINE + "\n0 kill n1 for 1\n";
+    Path file = Files.writeString(directory.resolve("schedule.txt"), text);
+    TestSpec plan =
+        plan(3, List.of(), Contract.of(Map.of()), FaultPace.STANDARD)
+            .with(it -> it.schedule = file.toString());
+
+    assertThat(LeaderRotation.isolations(plan)).isEmpty();
+    assertThat(LeaderRotation.isolations(plan.with(it -> it.isReplay = true))).isPresent();
+  }
+
   private void isolated(NemesisRecorder.IsolatedWork work) throws InterruptedException {
     CommandedIsolation isolation = new CommandedIsolation();
     NemesisRunner runner =
@@ -192,6 +208,7 @@ final class LeaderRotationTest {
         1,
         pace,
         StopGoal.NONE,
+        /* isReplay= */ false,
         TestTempo.FIXED,
         TestDemands.NONE);
   }

@@ -3,6 +3,7 @@ package ariadne.chaos.cli;
 import static ariadne.command.BadInput.require;
 
 import ariadne.chaos.plan.StopGoal;
+import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.replay.RegressionFile;
 import ariadne.chaos.replay.ReplayOptions;
 import ariadne.chaos.replay.ReplaySeries;
@@ -99,10 +100,14 @@ public final class ReplayCommand implements Subcommand {
         new ReplaySeries(file, times == null ? OptionalInt.empty() : OptionalInt.of(times));
     series.run(new ReplayProcess(store), StopGoal.ANY, () -> true);
 
+    boolean isSaved = save != null && series.measured().rate().isMeasured();
     String again =
         Launcher.named("./ariadne replay ")
-            + ShellQuotes.quote((save == null ? source : save).toString())
-            + (save == null ? ShellQuotes.words(given) : "");
+            + ShellQuotes.quote((isSaved ? save : source).toString())
+            + (isSaved ? "" : ShellQuotes.words(given))
+            + (store.equals(TestSpec.DEFAULT_STORE)
+                ? ""
+                : ShellQuotes.words(TestSpec.option("--store", store)));
     RunResult result = new ReplaySummary(series).result(save(series.measured()), again);
     // A rate under other options says nothing about the stored test.
     RegressionFile kept = given.isEmpty() ? series.measured() : stored;
@@ -122,8 +127,7 @@ public final class ReplayCommand implements Subcommand {
     report.add(new JunitReport.JunitCase(name, exitCode, result.summary(), seconds, result));
     report.show(result);
     new VerdictPrinter(TestOutput.plain(System.out), verbose.isOn).print(result);
-    boolean isUnsaved = save != null && !series.measured().rate().isMeasured();
-    return isUnsaved && exitCode == Main.DONE ? Main.UNKNOWN : exitCode;
+    return save != null && !isSaved && exitCode == Main.DONE ? Main.UNKNOWN : exitCode;
   }
 
   private String plan(RegressionFile file) {
@@ -144,8 +148,6 @@ public final class ReplayCommand implements Subcommand {
       return List.of(save + " was not saved, because no replay showed the bug. Try --times 20");
     }
     file.write(save);
-    return file.localPaths().stream()
-        .map(it -> save + " names " + it + ", which another machine may not have")
-        .toList();
+    return file.warnings(save);
   }
 }

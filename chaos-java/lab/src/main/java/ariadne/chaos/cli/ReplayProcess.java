@@ -38,7 +38,8 @@ final class ReplayProcess implements ReplayStarter {
     require(
         Files.isDirectory(file.directory()),
         "the directory " + file.directory() + " of the regression file does not exist");
-    TestSpec test = spec(file, schedule(file)).with(it -> it.stopGoal = goal);
+    TestSpec test =
+        spec(file, schedule(file)).with(it -> it.stopGoal = goal).with(it -> it.isReplay = true);
     // Among several workloads, the seed picks the one that failed.
     for (int i = 0; i < count && !Workloads.areSeveral(test.workload()); i++) {
       test = test.next();

@@ -50,6 +50,7 @@ record RoundReplayer(Function<List<String>, TestOptions> today, TestProcess.Test
             .resolve()
             .atHuntLevel()
             .with(it -> it.stopGoal = goal)
+            .with(it -> it.isReplay = true)
             .with(it -> it.demands = TestDemands.NONE);
     require(
         !stored.asksForServed() || base.contract().minAvailablePercent().isPresent(),

@@ -143,16 +143,22 @@ public final class ShrinkCommand implements Subcommand {
 
   private static String counts(RegressionFile file) {
     FailureRate rate = file.rate();
-    return rate.isMeasured()
-        ? "Failed %d of %s."
-            .formatted(rate.failed(), ReportFormatter.counted(rate.runs(), "replay"))
-        : "It has failed once. Replay it before the fix, to measure how often it does.";
+    String counts =
+        rate.isMeasured()
+            ? "Failed %d of %s."
+                .formatted(rate.failed(), ReportFormatter.counted(rate.runs(), "replay"))
+            : "It has failed once.";
+    return counts + (rate.isEnough() ? "" : " Replay it before the fix, to measure its rate.");
   }
 
   private void printReplay() throws IOException {
+    RegressionFile file = RegressionFile.read(save);
+    file.warnings(save).forEach(it -> System.out.println("warning      " + it));
+    String name = ShellQuotes.quote(shown(save).toString());
     System.out.println(
         Launcher.named("next         ./ariadne replay ")
-            + ShellQuotes.quote(shown(save).toString()));
+            + name
+            + (file.rate().isEnough() ? "" : " --save " + name));
   }
 
   /** Faults with times get a control without faults, and experiments with kills. */

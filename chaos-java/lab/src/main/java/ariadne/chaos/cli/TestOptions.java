@@ -64,8 +64,8 @@ public final class TestOptions {
       Set.of(
           ("--target --workload --nodes --time-limit --rate --concurrency --nemesis --schedule"
                   + " --spare-majority --seed --store --start-seconds --rounds --pace --budget"
-                  + " --junit-xml --fetch-only --verbose --fail-fast --stop-at --fault-interval"
-                  + " --scalable --markdown --require --require-faults")
+                  + " --junit-xml --fetch-only --verbose --fail-fast --stop-at --is-replay"
+                  + " --fault-interval --scalable --markdown --require --require-faults")
               .split(" "));
 
   @Spec private CommandSpec spec;
@@ -300,6 +300,9 @@ public final class TestOptions {
   /** For the tests that other commands start; see {@link StopGoal}. */
   @Option(names = "--stop-at", hidden = true)
   private List<String> stopAt = new ArrayList<>();
+
+  @Option(names = "--is-replay", hidden = true)
+  private boolean isReplay;
 
   @Option(
       names = "--fault-interval",
@@ -542,6 +545,7 @@ public final class TestOptions {
         rounds,
         paced,
         failFast ? StopGoal.ANY : new StopGoal(stopAt),
+        isReplay,
         new TestTempo(scalable(tested), timing(tested), !isGiven("--time-limit"), false),
         demanded);
   }

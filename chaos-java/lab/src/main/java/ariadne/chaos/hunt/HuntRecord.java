@@ -221,7 +221,6 @@ public final class HuntRecord {
     }
   }
 
-  /** Null until the failure is minimized. */
   /** How often a cause showed in the replays of its minimized schedule, or else in the rounds. */
   FailureRate failureRate(HuntCause cause) {
     int rounds = (int) cause.failures().stream().map(HuntFailure::directory).distinct().count();
@@ -231,6 +230,7 @@ public final class HuntRecord {
         .orElseGet(() -> new FailureRate(rounds, (int) Math.max(rounds, numbers().rounds())));
   }
 
+  /** Null until the failure is minimized. */
   private ShrunkFailure shrunk(HuntFailure failure) {
     return shrunk.get(Map.entry(failure.directory(), failure.finding()));
   }

@@ -3,6 +3,7 @@ package ariadne.chaos.hunt;
 import static ariadne.chaos.report.ReportFormatter.counted;
 
 import ariadne.chaos.evidence.Validity;
+import ariadne.chaos.replay.FailureRate;
 import ariadne.chaos.report.FileLink;
 import ariadne.chaos.report.FindingCard;
 import ariadne.chaos.report.FindingCard.CardEvidence;
@@ -138,14 +139,20 @@ record RecheckSummary(
 
   private String proof(RecheckedCause result) {
     return " "
-        + record.failureRate(result.cause()).proof(result.tries())
+        + replayRate(result).proof(result.tries())
         + (wasReproduced(result)
             ? ""
             : " No replay has ever reproduced it, so recheck the unfixed program too.");
   }
 
   private boolean isFixShown(RecheckedCause result) {
-    return wasReproduced(result) && record.failureRate(result.cause()).isFixShownBy(result.tries());
+    return replayRate(result).isFixShownBy(result.tries());
+  }
+
+  /** Rounds draw new faults, so their rate does not say how often the replay of one fails. */
+  private FailureRate replayRate(RecheckedCause result) {
+    HuntCause cause = result.cause();
+    return cause.reproducer().isPresent() ? record.failureRate(cause) : FailureRate.UNMEASURED;
   }
 
   private boolean wasReproduced(RecheckedCause result) {

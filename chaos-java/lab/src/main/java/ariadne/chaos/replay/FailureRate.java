@@ -38,7 +38,7 @@ public record FailureRate(int failed, int runs) {
   }
 
   /** Whether a measurement with these counts can end. */
-  boolean isEnough() {
+  public boolean isEnough() {
     return failed >= ENOUGH_FAILURES || runs >= MAX_RUNS;
   }
 

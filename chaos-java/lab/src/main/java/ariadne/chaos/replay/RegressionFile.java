@@ -59,6 +59,12 @@ public record RegressionFile(
 
   public RegressionFile {
     comments = List.copyOf(comments);
+    finding = withoutPaths(finding);
+  }
+
+  /** The message of a crash may name a file, which is elsewhere in the next test. */
+  private static String withoutPaths(String group) {
+    return group.replaceAll("(?<![\\w.])/[^\\s/]+/[^\\s']*", "PATH");
   }
 
   /**
@@ -146,9 +152,7 @@ public record RegressionFile(
     return words.group(3) == null || words.group(3).equals(checksum()) ? with(counted) : this;
   }
 
-  /**
-   * Identifies the faults and the load, since a rate holds only for those that it was seen with.
-   */
+  /** Identifies the faults, the load and the checks, since a rate holds only for those. */
   private String checksum() {
     CRC32 sum = new CRC32();
     String load =
@@ -158,7 +162,8 @@ public record RegressionFile(
             .map(option -> options.value(option).orElse(""))
             .toList()
             .toString();
-    sum.update((faults.replaceAll("#.*|\\s", "") + load).getBytes(StandardCharsets.UTF_8));
+    String checks = String.join(" ", options.relativeTo(directory).ofChecks());
+    sum.update((faults.replaceAll("#.*|\\s", "") + load + checks).getBytes(StandardCharsets.UTF_8));
     return "%08x".formatted(sum.getValue());
   }
 
@@ -207,11 +212,12 @@ public record RegressionFile(
   /** Whether a test shows the file's bug. A lost write can look like any other wrong answer. */
   public boolean isShownBy(RunResult result) {
     return result.failures().stream()
+        .map(it -> withoutPaths(it.group()))
         .anyMatch(
             it ->
                 finding.isEmpty()
-                    || FindingGroup.canCause(finding, it.group())
-                    || FindingGroup.canCause(it.group(), finding));
+                    || FindingGroup.canCause(finding, it)
+                    || FindingGroup.canCause(it, finding));
   }
 
   /** Writes the file, with paths that are relative to it. */
@@ -234,8 +240,10 @@ public record RegressionFile(
     return String.join("\n", lines) + "\n\n" + faults;
   }
 
-  /** The absolute paths that remain in the written file. */
-  public List<String> localPaths() {
-    return options.relativeTo(directory).localPaths();
+  /** A sentence for each path outside the directory that remains in the written file. */
+  public List<String> warnings(Path file) {
+    return options.relativeTo(directory).localPaths().stream()
+        .map(it -> file + " names " + it + ", which another machine may not have")
+        .toList();
   }
 }

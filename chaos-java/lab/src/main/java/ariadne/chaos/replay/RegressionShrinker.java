@@ -73,7 +73,7 @@ public final class RegressionShrinker {
         goal,
         () -> fits(best, endNanos) || (saved.isEmpty() && series.results().isEmpty()));
     if (series.seen().isMeasured()) {
-      save(series.measured());
+      save(best.rate().failed() > series.seen().failed() ? best : series.measured());
     } else if (original.rate().isMeasured() && series.seen().runs() > 0 && saved.isPresent()) {
       save(original); // The smaller file has failed only once, perhaps by luck.
     }

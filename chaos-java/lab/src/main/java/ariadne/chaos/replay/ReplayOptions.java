@@ -1,5 +1,6 @@
 package ariadne.chaos.replay;
 
+import ariadne.command.PathReference;
 import ariadne.command.ShellQuotes;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -8,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,11 +27,16 @@ public record ReplayOptions(List<List<String>> groups) {
           "--workload", "--nodes", "--rate", "--concurrency", "--pace", "--time-limit", "--seed");
 
   private static final Set<String> OF_PROGRAM = Set.of("--start", "--target", "--image");
+
+  /** With those of the program, the options that a fix may change. */
+  private static final Set<String> OF_BUILD = Set.of("--env", "--argument", "--client");
+
   private static final String TARGET = "--target";
   private static final String DIRECTORY = "${PWD}";
   private static final String HOME = "${ARIADNE_HOME}";
   private static final Pattern ABSOLUTE =
       Pattern.compile("(?<![\\w./}~-])/[^\\s'\":;,/]+/[^\\s'\":;,]+");
+  private static final Pattern ABOVE = Pattern.compile("\\$\\{PWD}/[.][.][^\\s'\":;,]*");
   private static final Pattern OF_SYSTEM =
       Pattern.compile("/(usr/(local/)?)?(s?bin|lib\\w*|share|etc|dev|proc)/.*");
 
@@ -87,11 +95,8 @@ public record ReplayOptions(List<List<String>> groups) {
   public ReplayOptions resolvedIn(Path directory) {
     List<List<String>> resolved = new ArrayList<>();
     for (List<String> group : groups) {
-      List<String> words =
-          group.stream()
-              .map(it -> it.replace(DIRECTORY, directory.toString()))
-              .map(it -> it.replace(HOME, home().toString()))
-              .toList();
+      List<String> words = withValues(group, new PathReference(DIRECTORY, directory)::expand);
+      words = withValues(words, new PathReference(HOME, home())::expand);
       boolean isFolder = isTarget(words) && exists(directory, value(words));
       resolved.add(
           isFolder
@@ -101,11 +106,27 @@ public record ReplayOptions(List<List<String>> groups) {
     return new ReplayOptions(resolved);
   }
 
+  /**
+   * @param change gets the option's name without dashes, and a value
+   */
+  private static List<String> withValues(List<String> group, BinaryOperator<String> change) {
+    String option = name(group).replaceFirst("^--", "");
+    String first =
+        group.getFirst().contains("=")
+            ? name(group) + "=" + change.apply(option, group.getFirst().split("=", 2)[1])
+            : group.getFirst();
+    return Stream.concat(
+            Stream.of(first), group.stream().skip(1).map(it -> change.apply(option, it)))
+        .toList();
+  }
+
   /** The inverse of {@link #resolvedIn}, as far as the paths are near the directory. */
   ReplayOptions relativeTo(Path directory) {
     List<List<String>> portable = new ArrayList<>();
     for (List<String> group : groups) {
-      List<String> words = group.stream().map(it -> portable(it, directory)).toList();
+      List<String> words = withValues(group, new PathReference(DIRECTORY, directory)::contract);
+      words = withValues(words, new PathReference(HOME, home())::contract);
+      words = words.stream().map(it -> portable(it, directory)).toList();
       portable.add(
           isTarget(words)
               ? List.of(TARGET, value(words).replace(DIRECTORY + "/", "").replace(DIRECTORY, "."))
@@ -129,25 +150,32 @@ public record ReplayOptions(List<List<String>> groups) {
       return text;
     }
     Path path = Path.of(text).normalize();
-    boolean isInside = directory.getNameCount() > 0 && path.startsWith(directory);
     boolean isNear =
         directory.getNameCount() > 0
             && path.startsWith(directory.getRoot().resolve(directory.getName(0)))
             && !OF_SYSTEM.matcher(text).matches();
-    if (!isInside && path.startsWith(home())) {
-      return HOME + "/" + home().relativize(path);
-    }
-    return path.equals(directory)
-        ? DIRECTORY
-        : isInside || isNear ? DIRECTORY + "/" + directory.relativize(path) : text;
+    return isNear ? DIRECTORY + "/" + directory.relativize(path) : text;
   }
 
-  /** The absolute paths that another machine may not have. */
+  /** The paths that another machine may not have. The end of one may be a pattern or a variable. */
   List<String> localPaths() {
-    return words().stream()
-        .flatMap(word -> ABSOLUTE.matcher(word).results())
-        .map(it -> it.group())
-        .filter(it -> exists(Path.of("/"), it) && !OF_SYSTEM.matcher(it).matches())
+    Stream<String> absolute =
+        matches(ABSOLUTE)
+            .filter(it -> exists(Path.of("/"), it.substring(0, it.indexOf('/', 1))))
+            .filter(it -> !OF_SYSTEM.matcher(it).matches());
+    return Stream.concat(absolute, matches(ABOVE)).toList();
+  }
+
+  private Stream<String> matches(Pattern pattern) {
+    return words().stream().flatMap(it -> pattern.matcher(it).results()).map(MatchResult::group);
+  }
+
+  /** The options that are neither of the load nor of the program, in a fixed order. */
+  List<String> ofChecks() {
+    return groups.stream()
+        .filter(it -> Stream.of(OF_LOAD, OF_PROGRAM, OF_BUILD).noneMatch(s -> s.contains(name(it))))
+        .map(it -> name(it) + "=" + value(it))
+        .sorted()
         .toList();
   }
 

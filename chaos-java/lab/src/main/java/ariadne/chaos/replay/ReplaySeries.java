@@ -10,8 +10,9 @@ import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 
 /**
- * Replays a regression file until its result is known. A file without a failure rate is measured. A
- * file with one is a check of the fix, which ends at its first failure. Not thread-safe.
+ * Replays a regression file until its result is known. A file is measured until its failure rate is
+ * known. After that, a series is a check of the fix, which ends at its first failure. Not
+ * thread-safe.
  */
 public final class ReplaySeries {
   /** The series gives up when so many more replays had no verdict than had one. */
@@ -34,7 +35,7 @@ public final class ReplaySeries {
     public static ReplayOutcome of(RegressionFile file, RunResult result) {
       if (file.isShownBy(result)) {
         return FAILS;
-      } else if (result.validity() == Validity.INVALID) {
+      } else if (result.validity() == Validity.INVALID || !result.failures().isEmpty()) {
         return FAILS_DIFFERENTLY;
       }
       boolean counts = result.validity() == Validity.VALID && result.coverage().missedEvents() == 0;
@@ -71,7 +72,7 @@ public final class ReplaySeries {
     } else if (count(ReplayOutcome.FAILS_DIFFERENTLY) > 0) {
       return true;
     } else if (seen().isMeasured()) {
-      return file.rate().isMeasured() || seen().isEnough();
+      return file.rate().isEnough() || seen().isEnough();
     }
     return count(ReplayOutcome.PASSES) >= file.rate().passesNeeded();
   }
@@ -101,8 +102,8 @@ public final class ReplaySeries {
     return new FailureRate(count(ReplayOutcome.FAILS), conclusive());
   }
 
-  /** The file, with the rate of these replays if it had none. */
+  /** The file, with the rate of these replays if it rests on more failures. */
   public RegressionFile measured() {
-    return file.rate().isMeasured() ? file : file.with(seen());
+    return seen().failed() > file.rate().failed() ? file.with(seen()) : file;
   }
 }

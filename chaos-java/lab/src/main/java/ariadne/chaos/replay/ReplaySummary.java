@@ -67,6 +67,7 @@ public record ReplaySummary(ReplaySeries series) {
             series.results(ReplayOutcome.FAILS).stream().filter(ReplaySummary::isProved).toList(),
             series.results().stream().filter(ReplaySummary::isProved).toList(),
             series.results(ReplayOutcome.FAILS),
+            series.results(ReplayOutcome.FAILS_DIFFERENTLY),
             series.results(series.isComplete() ? ReplayOutcome.PASSES : ReplayOutcome.INCONCLUSIVE))
         .filter(it -> !it.isEmpty())
         .findFirst()

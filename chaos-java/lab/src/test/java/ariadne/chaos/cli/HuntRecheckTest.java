@@ -349,7 +349,7 @@ final class HuntRecheckTest {
     assertThat(page()).contains(PARTIAL);
     recheck(1, "stale");
     assertThat(recheck(1, "pass").findings().getFirst().sentence())
-        .contains("in 1 recheck")
+        .contains("in 1 recheck", "was not measured")
         .doesNotContain("No replay has ever");
   }
 

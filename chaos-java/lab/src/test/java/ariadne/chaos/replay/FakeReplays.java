@@ -23,14 +23,14 @@ final class FakeReplays {
   }
 
   /**
-   * @param ending {@code pass}, {@code unknown}, {@code missed} for a pass whose triggers did not
-   *     fire, or the group of a proved finding
+   * @param ending {@code pass}, {@code unknown}, {@code suspected}, {@code missed} for a pass whose
+   *     triggers did not fire, or the group of a proved finding
    */
   static RunResult result(String ending, Path directory) {
     VerdictKind kind =
         switch (ending) {
           case "pass", "missed" -> VerdictKind.VALID;
-          case "unknown" -> VerdictKind.UNKNOWN;
+          case "unknown", "suspected" -> VerdictKind.UNKNOWN;
           default -> VerdictKind.INVALID;
         };
     StoredFinding finding =
@@ -52,7 +52,7 @@ final class FakeReplays {
         new ReportVerdict(kind, "Headline", "Sentence."),
         "",
         "",
-        kind == VerdictKind.INVALID ? List.of(finding) : List.of(),
+        kind == VerdictKind.INVALID || ending.equals("suspected") ? List.of(finding) : List.of(),
         new TestCoverage(Map.of(), List.of(), ending.equals("missed") ? 1 : 0, 1, 1, ""),
         Map.of());
   }

@@ -3,6 +3,7 @@ package ariadne.chaos.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ariadne.command.ShellQuotes;
 import ariadne.testing.Scale;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class RegressionFileTest {
   private static final Path PLACE = Path.of("/project/tests");
@@ -56,6 +58,7 @@ final class RegressionFileTest {
   @CsvSource({
     "+ 0.39,           + 0.1,           false",
     "--time-limit 20,  --time-limit 5,  false",
+    "--target kv,      --target kv --spare-majority, false",
     "append-truncates, none,            true",
     "loop,             loop # For 20 s, true"
   })
@@ -103,6 +106,36 @@ final class RegressionFileTest {
             words.get(3).replace(project.toString(), moved.toString()),
             "--read",
             words.get(5));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"echo %s/lib", "echo \"%s/lib\"", "echo '%s/lib'"})
+  void theDirectoryIsOneWordOfACommand(String command) throws Exception {
+    Path directory = Path.of("/ci/job (2); it's $HOME");
+    String line = "--start " + ShellQuotes.quote(command.formatted("${PWD}"));
+
+    RegressionFile file = RegressionFile.parse("ariadne replay 1\n" + line, directory);
+
+    Process shell = new ProcessBuilder("/bin/sh", "-c", file.options().words().getLast()).start();
+    assertThat(shell.inputReader().readLine()).isEqualTo(directory + "/lib");
+    assertThat(file.text(directory)).contains(line);
+  }
+
+  @Test
+  void aPathWithAPatternIsRelativeOrGetsAWarning() {
+    RegressionFile file = FakeReplays.file("--start 'java -cp /project/lib/*:/tmp/kv/* Main'");
+
+    assertThat(file.text(PLACE)).contains("${PWD}/lib/*:/tmp/kv/*");
+    assertThat(file.warnings(Path.of("f")))
+        .containsExactly("f names /tmp/kv/*, which another machine may not have");
+  }
+
+  @Test
+  void aCrashIsTheSameWhereverItsFileLies() {
+    RegressionFile file = FakeReplays.file("finding ENOENT: open '/home/a/meta'");
+
+    assertThat(file.text(PLACE)).contains("finding ENOENT: open 'PATH'");
+    assertThat(file.isShownBy(FakeReplays.result("ENOENT: open '/ci/b/meta'", PLACE))).isTrue();
   }
 
   @Test

@@ -70,6 +70,13 @@ final class RegressionShrinkerTest {
   }
 
   @Test
+  void aShortMeasurementDoesNotReplaceALongerOne() throws Exception {
+    RegressionFile measured = FILE.with(new FailureRate(5, 5));
+
+    assertThat(shrink(measured, 9, FILE.faults()::equals)).contains(measured);
+  }
+
+  @Test
   void aFailureByLuckDoesNotReplaceAMeasuredFile() throws Exception {
     RegressionFile measured = FILE.with(new FailureRate(3, 3));
 

@@ -72,6 +72,8 @@ final class ReplaySeriesTest {
           3 |   | missed unknown pass | 6 | VALID   | is at most 3.1 %.
           3 |   | pass pass pass bug  | 4 | INVALID | Failed 1 of 4 replays; before, 3 of 3.
           3 | 1 | pass                | 1 | PARTIAL | at most 25.1 %, so this is weak evidence
+          1 |   | bug                 | 3 | INVALID | Failed 3 of 3 replays; before, 1 of 1.
+          3 |   | suspected pass      | 1 | UNKNOWN | 1 of them with another finding
           3 |   | missed              | 3 | UNKNOWN | Only 0 of 3 replays counted
           3 |   | pass unknown        | 5 | UNKNOWN | Only 1 of 5 replays counted
           """)
@@ -100,7 +102,8 @@ final class ReplaySeriesTest {
     assertThat(count).hasValue(runs);
     assertThat(result.verdict().kind()).isEqualTo(kind);
     assertThat(result.summary()).contains(text);
-    assertThat(result.next()).isEqualTo(kind == VerdictKind.INVALID ? "again" : "");
+    assertThat(result.next())
+        .isEqualTo(endings.matches(".*(bug|other|suspected).*") ? "again" : "");
     assertThat(result.notes())
         .map(RunNote::text)
         .contains("%d; every trigger fired in %d of %d passes".formatted(runs, 2 * runs, 3 * runs));
