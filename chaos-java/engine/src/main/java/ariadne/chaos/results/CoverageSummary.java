@@ -22,7 +22,9 @@ record CoverageSummary(RequestCoverage coverage, RecoveryEvidence recovery, Cont
   List<String> warnings(Predicate<ObstacleKind> isInVerdict) {
     List<String> warnings = new ArrayList<>();
     List<String> idle = coverage.idleNodes();
-    if (!idle.isEmpty() && !isInVerdict.test(ObstacleKind.NODE_WITHOUT_REQUESTS)) {
+    if (!idle.isEmpty()
+        && !isInVerdict.test(ObstacleKind.NODE_WITHOUT_REQUESTS)
+        && !isInVerdict.test(ObstacleKind.NO_REQUESTS)) {
       warnings.add(ReportFormatter.listed(idle) + " got no request during the workload");
     }
     if (coverage.keys().unread() > 0 && !isInVerdict.test(ObstacleKind.UNREAD_KEYS)) {

@@ -79,7 +79,7 @@ final class RuntimeErrorTest {
     if (exitCode == 2) {
       CommandOutput again = CommandOutput.of("analyze", store.resolve("latest").toString());
       assertThat(again.exitCode()).isEqualTo(exitCode);
-      assertThat(again.out().replaceAll("\\s+", " ")).contains(text);
+      assertThat(again.out().replaceAll("\\s+", " ")).contains(text).doesNotContain("no request");
     }
   }
 }
