@@ -30,6 +30,10 @@ final class OneOutcomeTest {
   private Process process;
 
   private void start(String command) throws IOException {
+    startPlain(command + " --junit-xml=junit.xml");
+  }
+
+  private void startPlain(String command) throws IOException {
     Files.writeString(
         place.resolve("late"), "ariadne schedule 1\n0.1 pause n1 for 0.1\n900 kill n1 for 1\n");
     List<String> words = new ArrayList<>(List.of(command.split(" ")));
@@ -38,7 +42,6 @@ final class OneOutcomeTest {
         List.of(
             "--start=python3 " + ShellQuotes.quote(store),
             "--env=BUSY=" + place.resolve("busy"),
-            "--junit-xml=junit.xml",
             "--lab=proxy",
             "--rate=100",
             "--concurrency=3"));
@@ -120,7 +123,7 @@ final class OneOutcomeTest {
   @ParameterizedTest
   @CsvSource({"TERM, 143", "HUP, 129", "KILL, 137"})
   void aProofSurvivesASignal(String signal, int exitCode) throws Exception {
-    start("test --nodes=2 --schedule=late");
+    startPlain("test --nodes=2 --schedule=late");
     Path latest = place.resolve("store/latest");
 
     signalWhen(signal, () -> read("terminal").contains("FAILED") && analyze(latest) == 1);
