@@ -149,6 +149,10 @@ final class RepeatedTest {
       failure = isCancelled() ? null : e;
       exitCode = failure == null ? INTERRUPTED : Main.FAILED;
       sentence = failure == null ? "Unknown. A signal ended the run." : e.getMessage();
+      if (failure == null && stored.get() != null && stored.get().validity() == Validity.INVALID) {
+        exitCode = Main.NOT_DONE;
+        sentence = stored.get().summary();
+      }
     }
     long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
     last = Optional.ofNullable(stored.get());

@@ -6,9 +6,11 @@ import ariadne.chaos.lab.SystemTool;
 import ariadne.chaos.results.RunResult;
 import ariadne.command.ShellQuotes;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -133,6 +135,24 @@ final class OneOutcomeTest {
       assertThat(read("terminal")).contains("Invalid.", "a signal ended the run");
       assertThat(read("store/latest/results.json")).contains("\"verdict\":\"invalid", "proved");
       assertThat(RunResult.read(latest).failures()).hasSize(1);
+    }
+  }
+
+  @Test
+  void aProofBeforeASignalIsAFailureInTheJunitReport() throws Exception {
+    start("test --nodes=2 --schedule=late");
+    signalWhen("TERM", this::hasChildFailed);
+
+    assertThat(process.waitFor()).isEqualTo(143);
+    assertThat(read("junit.xml")).contains("failures=\"1\" errors=\"0\"", "a signal ended the run");
+  }
+
+  /** The output of a test that runs in a child is a file in the store. */
+  private boolean hasChildFailed() throws IOException {
+    Path store = Files.createDirectories(place.resolve("store"));
+    try (DirectoryStream<Path> logs = Files.newDirectoryStream(store, "*.log")) {
+      Iterator<Path> log = logs.iterator();
+      return log.hasNext() && Files.readString(log.next()).contains("FAILED");
     }
   }
 
