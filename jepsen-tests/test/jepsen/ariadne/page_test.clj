@@ -28,6 +28,11 @@
     (cond-> (update op :time * 1000000000)
       (= [:invoke :read] [(:type op) (:f op)]) (assoc :value [7 nil]))))
 
+(defn- on-n1
+  "Only the failures of a node that has answered before make an outage."
+  [& calls]
+  (map #(update % :process * 3) (apply history calls)))
+
 (defn- page-of [ops valid? knossos & other-verdicts]
   (let [directory (.toFile (Files/createTempDirectory "my store" (make-array FileAttribute 0)))
         ours (own-checker/report ops :register {})]
@@ -110,12 +115,12 @@
   (is (nil? (missing (page-of [] :unknown {:valid? true}) "<h1>Unknown</h1>"))))
 
 (deftest the-wait-for-the-final-reads-is-no-outage
-  (let [ops (concat (history [:ok :write [7 1]] [:fail :write [7 2]] [:ok :write [7 3]])
+  (let [ops (concat (on-n1 [:ok :write [7 1]] [:info :write [7 2]] [:ok :write [7 3]])
                     (for [op (history [:ok :read [7 3]])]
                       (-> (assoc op :last-read? true)
                           (update :index + 6)
                           (update :time + 60000000000))))]
-    (is (nil? (missing (page-of ops true {:valid? true}) "successful operation, from 1.0"
+    (is (nil? (missing (page-of ops true {:valid? true}) "longest outage, from 2.0"
                        "\"time\":10000000" "\"time\":60000000")))))
 
 (def ^:private faults
@@ -150,7 +155,7 @@
     (is (= [[1.0 2.0]] (seconds (.downtimes (facts [])))))))
 
 (deftest a-request-that-outlasts-the-workload-is-an-outage-only-until-its-end
-  (let [ops (update (vec (history [:ok :write [7 1]] [:info :write [7 2]])) 3 update :time * 9)]
+  (let [ops (update (vec (on-n1 [:ok :write [7 1]] [:info :write [7 2]])) 3 update :time * 9)]
     (is (re-find #"unavailable.:\{[^}]*end.:10000000\b" (page-of ops true {:valid? true})))))
 
 (deftest a-sample-ends-the-skew-of-a-node-that-missed-the-reading-after-a-reset

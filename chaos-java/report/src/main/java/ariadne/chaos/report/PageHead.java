@@ -110,9 +110,7 @@ final class PageHead {
           tiles,
           ReportFormatter.duration(unavailable.lengthNanos()),
           "",
-          (test.exercise().isMeasured()
-                  ? "longest outage"
-                  : "longest time without a successful operation")
+          "longest outage"
               + (unavailable.lengthNanos() > 0
                   ? ", from " + ReportFormatter.time(unavailable.startNanos(), 1)
                   : ""));
