@@ -62,7 +62,8 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
     if (plan.nodes() >= FailoverDefaults.NODES
         && !plan.hasRoles()
         && plan.pace() != FaultPace.FAILOVER
-        && !plan.pacesFailovers()) {
+        && !plan.pacesFailovers()
+        && !plan.isReplay()) {
       gaps.add("rapid failovers");
     }
     gaps.add("other workloads");
