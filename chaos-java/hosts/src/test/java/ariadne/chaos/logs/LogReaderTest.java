@@ -113,7 +113,7 @@ final class LogReaderTest {
           level=ERROR msg=slow;level=INFO msg="cannot restore" err=EOF | cannot restore: EOF
           ERROR slow peer;panic: dial: connection refused | dial: connection refused
           ERROR slow peer;INFO follower;Aborted (core dumped) | Aborted
-          flag provided but not defined: -x;Usage of kv:;  -id int | flag provided but not defined: -x
+          flag provided but not defined;Usage of kv:;  -id int | flag provided but not defined
           """)
   void theReasonIsTheErrorThatTheProgramDidNotSurvive(String log, String reason) {
     assertThat(LogReason.of(List.of(log.split(";")), pid -> false)).isEqualTo(reason);

@@ -153,6 +153,10 @@ final class StoreOracle {
           .as("unproved bug")
           .anyMatch(it -> it.texts("tags").contains(excuse));
     }
+    checkFigures();
+  }
+
+  private void checkFigures() {
     assertThat(results.has("slow-latency-nanos"))
         .as("wrong latency")
         .isEqualTo(output.contains("without faults, so the lab uses longer windows"))

@@ -134,8 +134,8 @@ final class RecoveryRulesTest {
       textBlock =
           """
           # outage of n1 | fault at second 10 | needs-restart | verdict
-          CURED      | PARTITION  | ''        | unknown; suspected needs-restart n1 needs-restart=partition
-          CURED      | PARTITION  | partition | valid; allowed needs-restart n1 needs-restart=partition
+          CURED | PARTITION | '' | unknown; suspected needs-restart n1 needs-restart=partition
+          CURED | PARTITION | partition | valid; allowed needs-restart n1 needs-restart=partition
           CURED      | PARTITION  | never     | unknown; suspected needs-restart n1
           CURED      | CORRUPTION | ''        | valid
           TOO_LONG   | KILL       | ''        | unknown; suspected long-outage n1
