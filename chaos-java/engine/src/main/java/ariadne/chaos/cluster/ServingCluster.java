@@ -287,7 +287,7 @@ public final class ServingCluster {
         new NodeProber(
                 lab, this::probesOf, node -> cluster.open(spareProcess(node)), clock, requests)
             .pacedBy(maxRequests(), scale);
-    if (!cluster.isUniform()) {
+    if (!cluster.isUniform() && plan.rate() > 0) {
       try (NodeProber closed = prober) {
         // The trials of a slow database may have used up the time of its start.
         long untilNanos = Math.max(deadlineNanos, clock.getAsLong() + scale.window(0, 8));
