@@ -27,7 +27,7 @@ class Requests(BaseHTTPRequestHandler):
         value = self.rfile.read(int(self.headers["Content-Length"]))
         if BUG != "aged" or "round" not in self.path:
             values[self.path] = value
-        if value == b"9":
+        if value == b"9" and "lab-" not in self.path:
             Path(os.environ["BUSY"]).touch()
         self.answer(200)
 
