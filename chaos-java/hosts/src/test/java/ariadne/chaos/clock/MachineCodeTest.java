@@ -23,7 +23,9 @@ final class MachineCodeTest {
   static List<String> names() throws IOException {
     try (Stream<Path> files = Files.list(SOURCES)) {
       return files
-          .map(file -> file.getFileName().toString().replaceFirst("[.](s|hex)$", ""))
+          .map(file -> file.getFileName().toString())
+          .filter(name -> name.matches(".*[.](s|hex)"))
+          .map(name -> name.replaceFirst("[.](s|hex)$", ""))
           .distinct()
           .toList();
     }
