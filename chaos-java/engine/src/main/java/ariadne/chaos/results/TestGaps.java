@@ -62,8 +62,7 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
     if (plan.nodes() >= FailoverDefaults.NODES
         && !plan.hasRoles()
         && plan.pace() != FaultPace.FAILOVER
-        && !plan.pacesFailovers()
-        && !plan.isReplay()) {
+        && !plan.pacesFailovers()) {
       gaps.add("rapid failovers");
     }
     gaps.add("other workloads");
