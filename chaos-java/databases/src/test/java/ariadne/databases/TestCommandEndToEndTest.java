@@ -87,7 +87,8 @@ final class TestCommandEndToEndTest {
     Process test = start(lab, 60, "partition,pause,clock");
     try (BufferedReader reader = test.inputReader()) {
       List<ProcessHandle> processes = awaitPause(test, reader);
-      assertThat(store.resolve("latest")).doesNotExist();
+      assertThat(store.resolve("latest/journal.edn")).exists();
+      assertThat(store.resolve("latest/results.json")).doesNotExist();
       interrupt(test);
       List<String> lines = reader.lines().toList();
       lines.forEach(System.out::println);
