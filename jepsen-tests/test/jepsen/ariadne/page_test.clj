@@ -120,7 +120,7 @@
                       (-> (assoc op :last-read? true)
                           (update :index + 6)
                           (update :time + 60000000000))))]
-    (is (nil? (missing (page-of ops true {:valid? true}) "longest outage, from 2.0"
+    (is (nil? (missing (page-of ops true {:valid? true}) "longest outage, from 0.0"
                        "\"time\":10000000" "\"time\":60000000")))))
 
 (def ^:private faults
