@@ -129,7 +129,7 @@ public record WrittenStep(
     return new FailoverStep(isolated, isOneWay, faults, Optional.empty(), loads);
   }
 
-  /** Of the two ends of a single cut link, the follower still takes part in elections. */
+  /** The nodes that a fault isolates. Of a single cut link, the follower still votes. */
   private static List<String> isolatedBy(Fault fault, StepRoles roles) {
     return fault.kind() == FaultKind.PARTITION && fault.links().nodes().size() == 2
         ? roles.order().stream().filter(fault.nodes()::contains).limit(1).toList()

@@ -22,7 +22,7 @@ public final class ReplaySeries {
   public enum ReplayOutcome {
     FAILS("fails"),
     FAILS_DIFFERENTLY("fails differently"),
-    /** It has no verdict, or its steps never all reached their events. */
+    /** A replay without a verdict, or whose steps never all reached their events. */
     INCONCLUSIVE("does not count"),
     PASSES("passes");
 
