@@ -28,12 +28,12 @@ public final class MemberDirectory {
   /** By id, in their order. */
   private final Map<Integer, Member> members = new LinkedHashMap<>();
 
-  private int nextId;
+  /** By id: members of a later configuration than this node's, which have dialed it. */
+  private final Map<Integer, Endpoint> laterMembers = new LinkedHashMap<>();
 
-  /** Whether this node was announced and does not vote yet. */
-  private boolean isLearner;
+  private ClusterConfig clusterConfig;
 
-  /** Whether it becomes a member only when somebody says so. */
+  /** Whether this node was announced, and becomes a member only when somebody says so. */
   private boolean awaitsPromotion;
 
   /** Whether {@link #checkOwnId} has passed since the members last changed. */
@@ -47,10 +47,10 @@ public final class MemberDirectory {
   }
 
   public void update(ClusterConfig clusterConfig) {
-    nextId = clusterConfig.nextId();
+    this.clusterConfig = clusterConfig;
+    laterMembers.clear();
     Learner learner = clusterConfig.learner(config.self().id());
-    isLearner = learner != null;
-    awaitsPromotion = isLearner && learner.awaitsPromotion();
+    awaitsPromotion = learner != null && learner.awaitsPromotion();
     ownIdChecked = false;
     members.clear();
     for (Member member : clusterConfig.members()) {
@@ -73,6 +73,19 @@ public final class MemberDirectory {
     }
     members.put(id, new Member(id, member.name(), address));
     return true;
+  }
+
+  /** Whether a node that dials as a member must have become one in a block that this node lacks. */
+  public boolean isLaterMember(int id) {
+    return id >= clusterConfig.nextId() || clusterConfig.learner(id) != null;
+  }
+
+  /**
+   * Such a member says where it is. While this node was away, all members that it knows may have
+   * been removed, and then only a later one has the blocks.
+   */
+  public void onLaterMember(int id, Endpoint endpoint) {
+    laterMembers.put(id, endpoint);
   }
 
   /** A member without an address is at the one that the config file has for its name. */
@@ -112,7 +125,7 @@ public final class MemberDirectory {
     Member named = otherMember(self.name());
     boolean another = isMember() && !members.get(self.id()).name().equals(self.name());
     boolean anotherThatLeft =
-        named != null && !isMember() && !isLearner && named.id() < self.id() && self.id() < nextId;
+        named != null && role() == MemberRole.REMOVED && named.id() < self.id();
     if (another || anotherThatLeft) {
       throw new IdTakenException(
           (another
@@ -163,7 +176,7 @@ public final class MemberDirectory {
     if (isMember()) {
       return MemberRole.MEMBER;
     }
-    boolean removed = config.self().id() < nextId && !isLearner;
+    boolean removed = !isLaterMember(config.self().id());
     return removed ? MemberRole.REMOVED : awaitsPromotion ? MemberRole.LEARNER : MemberRole.JOINING;
   }
 
@@ -200,10 +213,13 @@ public final class MemberDirectory {
     return others;
   }
 
-  /** Nodes that may have decided blocks: other members, then those of the config file. */
+  /**
+   * Nodes that may have decided blocks: other members, later ones, and those of the config file.
+   */
   public List<Endpoint> blockSources() {
     Map<String, Endpoint> sources = new LinkedHashMap<>();
     others().forEach(m -> sources.put(m.address(), Endpoint.parse(m.name(), m.address())));
+    laterMembers.values().forEach(later -> sources.putIfAbsent(later.address(), later));
     config.known().forEach(known -> sources.putIfAbsent(known.address(), known));
     sources.remove(config.listen().address());
     return List.copyOf(sources.values());

@@ -5,6 +5,7 @@ import ariadne.settings.Environment;
 import ariadne.settings.NodeConfig;
 import ariadne.transport.Connection;
 import ariadne.transport.ConnectionHandler;
+import ariadne.transport.Endpoint;
 import ariadne.transport.LocalConnection;
 import ariadne.wire.ClientRequest;
 import ariadne.wire.ClientResponse;
@@ -14,7 +15,9 @@ import ariadne.wire.WireException;
 import ariadne.wire.WireLimits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The port for clients and peers. It does the handshakes, enforces the limits of each connection,
@@ -36,6 +39,14 @@ public final class ServerPort implements ConnectionHandler {
 
     /** Why a node that connects as a peer is refused; empty when it may authenticate. */
     String rejectionReason(Frame.Hello hello);
+
+    /** Whether a refused peer may be a member that this node does not know yet. */
+    default boolean isLaterMember(int node) {
+      return false;
+    }
+
+    /** Such a peer has authenticated, and has reported its address. */
+    default void onLaterMember(int node, Endpoint endpoint) {}
 
     /**
      * A peer has authenticated.
@@ -64,6 +75,9 @@ public final class ServerPort implements ConnectionHandler {
   private final RefusalLog refusals;
   private final InboundConnections inbound;
   private final PortAccess access;
+
+  /** Refused connections of later members. Each stays open until its address has arrived. */
+  private final Map<Connection, Frame.Hello> laterMembers = new LinkedHashMap<>();
 
   /**
    * Opens the port.
@@ -121,8 +135,9 @@ public final class ServerPort implements ConnectionHandler {
     inbound.connectionsOfPeer(peer).forEach(connection -> connection.close(reason));
   }
 
-  /** Closes the connections of former members. */
+  /** Closes the connections of former members, and makes later ones dial again. */
   public void closeNonMembers(MemberDirectory members) {
+    List.copyOf(laterMembers.keySet()).forEach(c -> c.close("the members have changed"));
     inbound.peerConnections().stream()
         .filter(c -> !members.peerAddresses().containsKey(InboundConnections.dialerOf(c).node()))
         .forEach(c -> c.close("removed from the cluster"));
@@ -143,7 +158,12 @@ public final class ServerPort implements ConnectionHandler {
         return;
       }
       Frame frame = codec.decode(payload);
-      if (frame instanceof Frame.Hello hello) {
+      if (laterMembers.containsKey(connection)) {
+        if (frame instanceof Frame.MemberState state) {
+          onAddress(laterMembers.get(connection), state.address());
+          connection.close("not a member yet");
+        }
+      } else if (frame instanceof Frame.Hello hello) {
         onHello(connection, hello);
       } else if (frame instanceof Frame.Proof proof) {
         onAuthenticated(connection, authentication.verify(connection, proof));
@@ -156,12 +176,28 @@ public final class ServerPort implements ConnectionHandler {
     }
   }
 
+  private void onAddress(Frame.Hello member, String address) throws WireException {
+    try {
+      if (!address.isEmpty()) { // Otherwise the member has the address of its predecessor.
+        receiver.onLaterMember(member.node(), Endpoint.parse(member.name(), address));
+      }
+    } catch (IllegalArgumentException e) {
+      throw new WireException(e.getMessage());
+    }
+  }
+
   private void onAuthenticated(Connection from, Frame.Hello hello) {
     if (hello.kind() == Frame.DialerKind.PEER) {
-      respond(
-          from,
-          hello,
-          receiver.onPeerAuthenticated(from, hello, inbound.connectionsOfPeer(hello.node())));
+      Frame.HelloResponse response =
+          receiver.onPeerAuthenticated(from, hello, inbound.connectionsOfPeer(hello.node()));
+      if (receiver.isLaterMember(hello.node())) {
+        refusals.logHello(from, hello.name() + ": " + response.why());
+        from.send(codec.encode(response));
+        from.setMaxFrameBytes(limits.frameBytes());
+        laterMembers.put(from, hello);
+      } else {
+        respond(from, hello, response);
+      }
     } else {
       access.onAuthenticated(from);
       respond(from, hello, responseTo(hello));
@@ -206,7 +242,7 @@ public final class ServerPort implements ConnectionHandler {
     Frame.HelloResponse response = responseTo(hello);
     if (response.ok() && hello.kind() == Frame.DialerKind.PEER) {
       String reason = receiver.rejectionReason(hello);
-      if (reason.isEmpty()) {
+      if (reason.isEmpty() || receiver.isLaterMember(hello.node())) {
         from.send(codec.encode(authentication.challenge(from, hello)));
         return;
       }
@@ -245,6 +281,7 @@ public final class ServerPort implements ConnectionHandler {
   @Override
   public void onClosed(Connection connection, String reason) {
     inbound.onClosed(connection);
+    laterMembers.remove(connection);
     access.onClosed(connection);
     authentication.onClosed(connection);
   }

@@ -243,7 +243,7 @@ final class DirectoryCopyDetector {
     return !recognized
         && origin != DirectoryOrigin.ORIGINAL
         && known.ids().equals(List.of(directory.self().id()))
-        && (node >= known.nextId() || known.learner(node) != null);
+        && directory.isLaterMember(node);
   }
 
   /** Such a node has authenticated. */

@@ -40,6 +40,7 @@ import ariadne.settings.NodeConfig;
 import ariadne.settings.NodeLimits;
 import ariadne.transport.Connection;
 import ariadne.transport.ConnectionHandler;
+import ariadne.transport.Endpoint;
 import ariadne.transport.LocalConnection;
 import ariadne.transport.ThreadConfinement;
 import ariadne.wire.ClientRequest;
@@ -553,9 +554,17 @@ public final class Node implements AutoCloseable {
 
     @Override
     public String rejectionReason(Frame.Hello hello) {
-      return copyDetector.provesOldCopy(hello.node())
-          ? "" // Only if it authenticates.
-          : directory.peerRejectionReason(hello.node(), hello.name());
+      return directory.peerRejectionReason(hello.node(), hello.name());
+    }
+
+    @Override
+    public boolean isLaterMember(int node) {
+      return directory.isLaterMember(node);
+    }
+
+    @Override
+    public void onLaterMember(int node, Endpoint endpoint) {
+      directory.onLaterMember(node, endpoint);
     }
 
     @Override

@@ -97,6 +97,26 @@ class MemberChangesTest extends ThreeNodeFixture {
   }
 
   @Test
+  void aMemberThatMissedTheRemovalOfAllThatItKnowsCatchesUp() throws Exception {
+    cluster.stop("n3");
+    for (int i = 1; i <= 2; i++) {
+      addMember("n" + (3 + i), 3 + i);
+    }
+    for (int i = 1; i <= 2; i++) {
+      cluster.settled();
+      cluster.rounds(2 * Node.SILENCE_TICKS);
+      cluster.changed(cluster.remove("n" + i));
+      cluster.stop("n" + i);
+    }
+    cluster.start("n3", 0);
+    cluster.settled();
+    assertThat(members("n3")).containsExactly("n3", "n4", "n5");
+    cluster.stop("n4");
+    cluster.leader();
+    cluster.ok(cluster.client(MemoryCluster.settings(List.of("n3"))).put(bytes("k"), bytes("v")));
+  }
+
+  @Test
   void aLeaderCanRemoveItself() throws Exception {
     String leader = cluster.leader();
     cluster.changed(cluster.remove(leader));
