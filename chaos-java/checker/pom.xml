@@ -14,6 +14,28 @@
 
   <description>A linearizability checker for histories in the format of Jepsen. No dependencies.</description>
 
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The jar includes the decoder that all products share, and so needs no other jar. -->
+            <id>default-compile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.build.sourceDirectory}</root>
+                <root>${project.basedir}/../../common/cli/src/main/java</root>
+              </compileSourceRoots>
+              <excludes><exclude>ariadne/command/**</exclude></excludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
     <profile>
       <!-- The checker's rounds are cheap, and every verdict depends on it. -->

@@ -131,6 +131,7 @@ class DependencyRulesTest {
               "ariadne.wire",
               "ariadne.transport",
               "ariadne.command",
+              "ariadne.text",
               "java.util*",
               "java.io",
               "java.net*",
@@ -226,7 +227,7 @@ class DependencyRulesTest {
   void theRulesCoverEveryPackage() {
     List<String> ruled = new ArrayList<>(MAY_IMPORT.keySet());
     ruled.addAll(ROOMS);
-    ruled.add("ariadne.command");
+    ruled.addAll(List.of("ariadne.command", "ariadne.text"));
     assertThat(CLASSES.stream().map(JavaClass::getPackageName).distinct())
         .containsExactlyInAnyOrderElementsOf(ruled);
   }

@@ -57,7 +57,7 @@ final class ScheduleParser {
 
   private static final String FIXED_LENGTH = " (no line ends a fault that has a \"for\")";
   private static final int MAX_NAMED_LINES = 10;
-  private static final Pattern SPACES = Pattern.compile("[\\s\\p{Z}\\u200b\\ufeff]+");
+  private static final Pattern SPACES = Pattern.compile("[\\s\\p{Z}\\u200b]+");
 
   private final long durationMillis;
   private final List<String> remarks = new ArrayList<>();

@@ -1,12 +1,11 @@
 package ariadne.command;
 
+import ariadne.text.TextReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
+import java.io.StringWriter;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -18,7 +17,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the text files that people write, in UTF-8 or in UTF-16, as PowerShell saves them. */
+/** Reads the text files that people write. {@link TextReader} decodes them. */
 public final class TextFile {
   /** No schedule, config file or inventory is nearly as large. */
   public static final int MAX_BYTES = 32 << 20;
@@ -45,7 +44,9 @@ public final class TextFile {
       if (bytes.length > MAX_BYTES) {
         throw unreadable(file, what, "it has more than " + (MAX_BYTES >> 20) + " MB");
       }
-      return decode(bytes);
+      StringWriter text = new StringWriter();
+      new TextReader(new ByteArrayInputStream(bytes)).transferTo(text);
+      return text.toString();
     } catch (NoSuchFileException e) {
       throw unreadable(file, what, "there is no such file");
     } catch (AccessDeniedException e) {
@@ -57,38 +58,6 @@ public final class TextFile {
 
   private static BadInput unreadable(Path file, String what, String why) {
     return new BadInput("can't read the " + what + " " + file + ": " + why);
-  }
-
-  /** Decodes as {@link #read} does; the exception says why the bytes are not text. */
-  public static String decode(byte[] bytes) throws IOException {
-    Charset charset = charset(bytes);
-    ByteBuffer rest = ByteBuffer.wrap(bytes);
-    String text;
-    try {
-      text = charset.newDecoder().decode(rest).toString();
-    } catch (CharacterCodingException e) {
-      // The decoder stops at the first byte that it can't read.
-      String before = new String(bytes, 0, rest.position(), charset);
-      long line = before.chars().filter(c -> c == '\n').count() + 1;
-      throw new IOException("line " + line + " is not UTF-8 text; save the file as UTF-8", e);
-    }
-    return (text.startsWith("\uFEFF") ? text.substring(1) : text).replaceAll("\r\n?", "\n");
-  }
-
-  /** By the mark at the beginning, or by the half of the first character that is zero. */
-  private static Charset charset(byte[] bytes) throws IOException {
-    String head = new String(bytes, 0, Math.min(2, bytes.length), StandardCharsets.ISO_8859_1);
-    if (head.matches("\u00fe\u00ff|\\x00[\\t-~]")) {
-      return StandardCharsets.UTF_16BE;
-    } else if (head.matches("\u00ff\u00fe|[\\t-~]\\x00")) {
-      return StandardCharsets.UTF_16LE;
-    }
-    for (byte each : bytes) {
-      if (each == 0) {
-        throw new IOException("it is not a text file");
-      }
-    }
-    return StandardCharsets.UTF_8;
   }
 
   /**

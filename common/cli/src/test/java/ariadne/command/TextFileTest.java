@@ -1,7 +1,6 @@
 package ariadne.command;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,19 +27,9 @@ final class TextFileTest {
   }
 
   @Test
-  void aTextIsTheSameHoweverItWasSaved() throws IOException {
-    Random random = new Random(7);
-    for (int i = 0; i < 500; i++) {
-      StringBuilder text = new StringBuilder("ariadne");
-      for (int length = random.nextInt(40); length > 0; length--) {
-        text.append(List.of("a", "é", "€", "😀", " ", "#", "=", "\n").get(random.nextInt(8)));
-      }
-      String mark = random.nextBoolean() ? "\uFEFF" : "";
-      String lineEnd = List.of("\n", "\r\n", "\r").get(random.nextInt(3));
-      Charset charset = List.of(UTF_8, UTF_16LE, UTF_16BE).get(random.nextInt(3));
-      Path file = write(mark + text.toString().replace("\n", lineEnd), charset);
-      assertThat(TextFile.read(file, "schedule")).isEqualTo(text.toString());
-    }
+  void aFileThatPowerShellSavedIsRead() throws IOException {
+    Path file = write("\uFEFFone\r\nthr\u00e9e\r\n", UTF_16LE);
+    assertThat(TextFile.read(file, "schedule")).isEqualTo("one\nthr\u00e9e\n");
   }
 
   private void assertRefused(Path file, String why) {
@@ -55,10 +44,7 @@ final class TextFileTest {
     assertRefused(directory, "it is a folder");
     assertRefused(
         write("one\ntwo\nthr\u00e9e\n", ISO_8859_1),
-        "line 3 is not UTF-8 text; save the file as UTF-8");
-    assertRefused(
-        Files.write(directory.resolve("image"), new byte[] {-119, 'P', 0}),
-        "it is not a text file");
+        "line 3 is not UTF-8 text (it has a NUL or an undecodable byte); save it as UTF-8");
   }
 
   @Test

@@ -1,7 +1,5 @@
 package ariadne.cli;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import ariadne.client.AriadneClient;
 import ariadne.client.CollectedKeys;
 import ariadne.client.Outcome;
@@ -18,9 +16,6 @@ import ariadne.receipt.ReceiptStatement;
 import ariadne.receipt.TrustedKeys;
 import ariadne.receipt.VerifierKey;
 import ariadne.wire.WireLimits;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,7 +71,7 @@ final class ReceiptCommands {
       ResultPrinter output = new ResultPrinter(format.json());
       TrustedKeys trusted = readKeys();
       try {
-        Receipt receipt = Receipt.parse(readNote());
+        Receipt receipt = Receipt.parse(TextFile.read(file, "receipt"));
         print(
             receipt.statement(),
             receipt.verify(trusted).stream().map(VerifierKey::member).toList(),
@@ -96,22 +91,6 @@ final class ReceiptCommands {
       } catch (ReceiptException e) {
         throw new BadInput(
             "--keys " + keys + ": " + e.getMessage() + "; ./ariadne chain keys prints one");
-      }
-    }
-
-    private String readNote() {
-      try (InputStream in = Files.newInputStream(file)) {
-        return decode(in.readNBytes(2 * Receipt.MAX_BYTES)); // UTF-16 doubles the size.
-      } catch (IOException e) {
-        throw new BadInput("can't read the receipt: " + Main.message(e));
-      }
-    }
-
-    private static String decode(byte[] note) {
-      try {
-        return TextFile.decode(note);
-      } catch (IOException e) {
-        return new String(note, ISO_8859_1); // A legacy encoding changes only the dashes.
       }
     }
 

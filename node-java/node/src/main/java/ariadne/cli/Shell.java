@@ -2,9 +2,9 @@ package ariadne.cli;
 
 import ariadne.chain.PrivateFiles;
 import ariadne.command.BadInput;
+import ariadne.text.TextReader;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -62,10 +62,9 @@ final class Shell {
   }
 
   private void readPipe(CommandHandler handler) throws IOException, InterruptedException {
-    BufferedReader reader =
-        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+    BufferedReader reader = new BufferedReader(new TextReader(System.in));
     int number = 1;
-    for (String line; (line = reader.readLine()) != null && !isQuit(line); number++) {
+    for (String line; (line = nextLine(reader)) != null && !isQuit(line); number++) {
       try {
         if (out.checkError()) {
           throw new BadInput("the output is closed");
@@ -74,6 +73,14 @@ final class Shell {
       } catch (BadInput e) {
         throw new BadInput("stopped at line " + number + ": " + e.getMessage());
       }
+    }
+  }
+
+  private static String nextLine(BufferedReader pipe) {
+    try {
+      return pipe.readLine();
+    } catch (IOException e) {
+      throw new BadInput("can't read standard input: " + e.getMessage());
     }
   }
 

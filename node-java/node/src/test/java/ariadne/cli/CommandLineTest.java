@@ -129,7 +129,7 @@ class CommandLineTest {
     InputStream latin =
         new ByteArrayInputStream("put Zürich 1\nfly\n".getBytes(StandardCharsets.ISO_8859_1));
     CommandOutput.withInput(latin, "client", "--cluster-file", deadCluster())
-        .assertBadInput("line 1: this can't be read as UTF-8: Z\ufffdrich 1");
+        .assertBadInput("can't read standard input: line 1 is not UTF-8 text");
   }
 
   @Test

@@ -6,6 +6,7 @@ import ariadne.command.Main;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,10 +24,16 @@ class ReceiptCommandsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-16", "UTF-16LE", "windows-1252", "US-ASCII"})
+  @ValueSource(strings = {"UTF-16", "x-UTF-16LE-BOM", "US-ASCII"})
   void aReceiptInAnotherEncodingIsValidUnlessItWasEdited(Charset charset) throws Exception {
     String note = Files.readString(RECORDED.resolve("receipt-1.txt"));
     assertThat(verify(note, charset)).isEqualTo(Main.DONE);
     assertThat(verify(note.replace("key ", "key x"), charset)).isEqualTo(Main.NOT_DONE);
+  }
+
+  @Test
+  void aReceiptThatIsNotTextIsBadInputRatherThanInvalid() throws Exception {
+    String note = Files.readString(RECORDED.resolve("receipt-1.txt"));
+    assertThat(verify(note, Charset.forName("windows-1252"))).isEqualTo(Main.BAD_INPUT);
   }
 }

@@ -113,7 +113,7 @@ class ServerCommandTest {
   void configFileThatIsNotUtf8() throws IOException {
     Path file = Files.write(dir.resolve("bytes"), new byte[] {(byte) 0xff, (byte) 0xfe, 0});
     CommandOutput.of("server", "--config", file.toString())
-        .assertBadInput("can't read the config file", "bytes", "not UTF-8 text");
+        .assertBadInput("can't read the config file", "bytes", "save it as UTF-8");
   }
 
   @Test

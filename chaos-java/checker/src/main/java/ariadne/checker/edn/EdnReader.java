@@ -424,7 +424,7 @@ public final class EdnReader {
   }
 
   private boolean isBlank(int c) {
-    return c <= ' ' || c == ',' || c == '\uFEFF' || c == ':' && json;
+    return c <= ' ' || c == ',' || c == ':' && json;
   }
 
   private boolean isDelimiter(int c) {

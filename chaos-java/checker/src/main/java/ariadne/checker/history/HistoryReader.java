@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackReader;
 import java.io.Reader;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -112,12 +111,8 @@ public final class HistoryReader {
                   + "copy it again, or delete the unfinished end and check what is left"
               : "; this is neither EDN nor JSON: is it a history?";
       throw new BadHistoryException(entries.source, e.line(), e.getMessage() + advice);
-    } catch (CharacterCodingException e) {
-      throw new BadHistoryException(
-          entries.source, edn.line(), "from here on it is not UTF-8 text: is it a history.edn?");
     } catch (IOException e) {
-      throw new BadHistoryException(
-          entries.source, edn.line(), "cannot read on: " + e.getMessage());
+      throw new BadHistoryException("cannot read " + entries.source + ": " + e.getMessage());
     }
     if (entries.ops().isEmpty()) {
       throw new BadHistoryException(

@@ -1,11 +1,10 @@
 package ariadne.checker.history;
 
+import ariadne.text.TextReader;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.Reader;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,7 +87,7 @@ final class HistoryText {
       throw new BadHistoryException(
           source + " is an archive: unpack it by tar -x, and give the folder of the test");
     }
-    return new InputStreamReader(in, charset(head).newDecoder());
+    return new TextReader(in);
   }
 
   private static String head(BufferedInputStream in) throws IOException {
@@ -96,16 +95,6 @@ final class HistoryText {
     byte[] bytes = in.readNBytes(SNIFFED_BYTES);
     in.reset();
     return new String(bytes, StandardCharsets.ISO_8859_1);
-  }
-
-  /** By the mark at the beginning, or by the half of the first character that is zero. */
-  private static Charset charset(String head) {
-    if (head.startsWith("\u00fe\u00ff") || head.matches("(?s)\\x00[\\t-~].*")) {
-      return StandardCharsets.UTF_16BE;
-    }
-    return head.startsWith("\u00ff\u00fe") || head.matches("(?s)[\\t-~]\\x00.*")
-        ? StandardCharsets.UTF_16LE
-        : StandardCharsets.UTF_8;
   }
 
   private static InputStream onlyHistory(ZipInputStream zip, String source) throws IOException {

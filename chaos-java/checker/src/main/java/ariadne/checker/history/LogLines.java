@@ -39,7 +39,7 @@ final class LogLines {
       more = in.read(head, length, head.length - length);
     }
     in.unread(head, 0, length);
-    return new String(head, 0, length).replace("\uFEFF", "");
+    return new String(head, 0, length);
   }
 
   /** Whether a text begins with a line of a log, or with one that only a log can have. */

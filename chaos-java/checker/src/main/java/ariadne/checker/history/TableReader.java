@@ -240,7 +240,7 @@ final class TableReader {
       } else if (c == separator && !quoted) {
         cells.add(cell.toString());
         cell.setLength(0);
-      } else if (c != '\uFEFF') {
+      } else {
         cell.append((char) c);
       }
     }

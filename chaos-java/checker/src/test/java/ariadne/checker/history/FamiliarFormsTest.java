@@ -178,8 +178,7 @@ class FamiliarFormsTest {
         invoke;1;read;
         ok;1;read;%s
         """;
-    assertThat(isValid("\uFEFF" + table.formatted("a;b").replace("read;a;b", "read;\"a;b\"")))
-        .isTrue();
+    assertThat(isValid(table.formatted("a;b").replace("read;a;b", "read;\"a;b\""))).isTrue();
     assertThat(isValid(table.formatted("1.0").replace("\n", "\r\n"))).isFalse();
     assertThatThrownBy(() -> judge(table.formatted("a;b")))
         .hasMessageContaining("h, line 8: this row of the table has 5 cells, but there are 4");

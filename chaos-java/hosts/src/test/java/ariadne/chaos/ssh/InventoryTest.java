@@ -192,7 +192,7 @@ final class InventoryTest {
         .hasMessage("can't read the inventory " + directory + ": it is a folder");
     assertThatThrownBy(() -> Inventory.read(binary))
         .isInstanceOf(BadInput.class)
-        .hasMessage("can't read the inventory " + binary + ": it is not a text file");
+        .hasMessageStartingWith("can't read the inventory " + binary + ": line 1 is not UTF-8");
   }
 
   @Test

@@ -7,6 +7,7 @@ import ariadne.chaos.targets.TargetNodes;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
 import ariadne.command.Subcommand;
+import ariadne.command.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +53,7 @@ public final class KnownBugsCommand implements Subcommand {
     for (String name : names.isEmpty() ? KnownTargets.names() : names) {
       Path file = KnownTargets.folder(Path.of(name)).resolve("known-bugs");
       if (Files.exists(file)) {
-        bugs.addAll(KnownBug.parse(name, Files.readAllLines(file)));
+        bugs.addAll(KnownBug.parse(name, TextFile.read(file, "list of bugs").lines().toList()));
       } else if (!names.isEmpty()) {
         throw new BadInput("no bug of " + name + " is known here");
       }

@@ -7,6 +7,7 @@ import ariadne.chaos.results.StoredSettings;
 import ariadne.command.BadInput;
 import ariadne.command.Secrets;
 import ariadne.command.ShellQuotes;
+import ariadne.command.TextFile;
 import ariadne.faults.FaultSchedule;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +42,7 @@ record StoredTest(
         Files.exists(directory.resolve("schedule.txt")),
         "the test in " + directory + " did not finish, so it can't be repeated");
     try {
-      String text = Files.readString(directory.resolve("schedule.txt"));
+      String text = TextFile.read(directory.resolve("schedule.txt"), "schedule");
       // A test without a time limit may have run on.
       int seconds = FaultSchedule.secondsFor(text, Math.toIntExact(test.seconds()));
       return new StoredTest(
