@@ -1,5 +1,2 @@
-/**
- * JMH benchmarks of what a node does for each block: codec, hash, chain, protocol step, state
- * machine.
- */
+/** The JMH benchmark of the checker. */
 package ariadne.bench.micro;
