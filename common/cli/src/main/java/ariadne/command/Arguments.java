@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.text.similarity.DamerauLevenshteinDistance;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -157,26 +158,6 @@ public final class Arguments {
 
   /** The number of characters that were added, omitted, changed, or swapped with the next. */
   private static int editDistance(String typed, String name) {
-    int[][] distances = new int[typed.length() + 1][name.length() + 1];
-    for (int i = 0; i <= typed.length(); i++) {
-      for (int j = 0; j <= name.length(); j++) {
-        if (i == 0 || j == 0) {
-          distances[i][j] = i + j;
-          continue;
-        }
-        int changed = typed.charAt(i - 1) == name.charAt(j - 1) ? 0 : 1;
-        distances[i][j] =
-            Math.min(
-                distances[i - 1][j - 1] + changed,
-                1 + Math.min(distances[i - 1][j], distances[i][j - 1]));
-        if (i > 1
-            && j > 1
-            && typed.charAt(i - 1) == name.charAt(j - 2)
-            && typed.charAt(i - 2) == name.charAt(j - 1)) {
-          distances[i][j] = Math.min(distances[i][j], distances[i - 2][j - 2] + 1);
-        }
-      }
-    }
-    return distances[typed.length()][name.length()];
+    return new DamerauLevenshteinDistance(null).apply(typed, name);
   }
 }

@@ -176,7 +176,7 @@ final class PythonScanner {
     try {
       return code.group(1) == null
           ? Integer.parseInt(code.group().substring(1), 16)
-          : UnicodeNames.codePointOf(code.group(1));
+          : Character.codePointOf(code.group(1));
     } catch (IllegalArgumentException e) {
       throw error("unknown character name");
     }

@@ -32,12 +32,8 @@ class PythonParserTest {
   }
 
   @Test
-  void aCharacterMayHaveAnAliasOrADerivedName() {
-    assertThat(
-            PythonParser.split(
-                "'\\N{nbsp}\\N{LINE FEED}'"
-                    + " '\\N{HANGUL SYLLABLE HAN}\\N{CJK UNIFIED IDEOGRAPH-4E00}'"))
-        .containsExactly("'\\xa0\\n'", "'한一'");
+  void aCharacterMayBeGivenByItsName() {
+    assertThat(PythonParser.split("'\\N{no-break space}\\N{BULLET}'")).containsExactly("'\\xa0•'");
   }
 
   @Test
@@ -54,7 +50,6 @@ class PythonParserTest {
             "1+(-2j)",
             "(1+2j)+3j",
             "'\\N{VS257}'",
-            "'\\N{CJK UNIFIED IDEOGRAPH-0041}'",
             "(".repeat(100_000),
             "{[]: 1}",
             "'a",

@@ -1,9 +1,9 @@
 package ariadne.chaos.image;
 
+import com.github.luben.zstd.ZstdInputStream;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.util.zip.GZIPInputStream;
 
 /** How the layers of images are compressed: by gzip, by zstd or not at all. */
@@ -19,7 +19,7 @@ final class Compression {
     BufferedInputStream input = new BufferedInputStream(compressed, BUFFER);
     return switch (firstTwo(input)) {
       case GZIP -> new GZIPInputStream(input, BUFFER);
-      case ZSTD -> unpackedByProgram(input);
+      case ZSTD -> new ZstdInputStream(input);
       default -> input;
     };
   }
@@ -34,28 +34,5 @@ final class Compression {
 
   static boolean isGzip(BufferedInputStream input) throws IOException {
     return firstTwo(input) == GZIP;
-  }
-
-  /** Java has no zstd, and few images use it. */
-  private static InputStream unpackedByProgram(InputStream input) throws IOException {
-    Process zstd;
-    try {
-      zstd =
-          new ProcessBuilder("zstd", "-dc").redirectError(ProcessBuilder.Redirect.DISCARD).start();
-    } catch (IOException e) {
-      throw new IOException(
-          "this image is compressed by zstd; install that program (apt-get install zstd)", e);
-    }
-    Thread.ofVirtual()
-        .start(
-            () -> {
-              try (input;
-                  OutputStream output = zstd.getOutputStream()) {
-                input.transferTo(output);
-              } catch (IOException e) {
-                zstd.destroy(); // The digest of what came out is wrong then.
-              }
-            });
-    return zstd.getInputStream();
   }
 }

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.command.FileTrees;
 import ariadne.testing.Scale;
+import com.github.luben.zstd.ZstdOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -21,6 +23,8 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LayerUnpackerTest {
   @TempDir private Path home;
@@ -140,12 +144,13 @@ class LayerUnpackerTest {
         .hasMessageContaining("in place of");
   }
 
-  @Test
-  void compressedLayersAreTheSame() throws IOException {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void compressedLayersAreTheSame(boolean zstd) throws IOException {
     byte[] bytes = new TarText().file("a", "1").file("b", "2".repeat(100_000)).bytes();
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
-    try (GZIPOutputStream gzip = new GZIPOutputStream(packed)) {
-      gzip.write(bytes);
+    try (OutputStream out = zstd ? new ZstdOutputStream(packed) : new GZIPOutputStream(packed)) {
+      out.write(bytes);
     }
     unpacker.unpack(new ByteArrayInputStream(packed.toByteArray()), Sha256.of(bytes));
     assertThat(files()).containsExactly("a", "b");

@@ -1,29 +1,30 @@
 package ariadne.chaos.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.util.JsonParserDelegate;
+import com.fasterxml.jackson.jr.ob.JSON;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.math.BigDecimal;
-import java.math.BigInteger;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
  * JSON as Java objects: maps, lists, texts, numbers (a {@link Long} if it fits), booleans, null.
  */
 public final class JsonValues {
-  private static final JsonFactory JSON = new JsonFactory();
+  private static final JSON TREES =
+      JSON.std
+          .with(JSON.Feature.USE_BIG_DECIMAL_FOR_FLOATS, JSON.Feature.WRITE_NULL_PROPERTIES)
+          .without(JSON.Feature.FAIL_ON_DUPLICATE_MAP_KEYS);
 
   private JsonValues() {}
 
   public static JsonParser parser(String json) throws IOException {
-    return JSON.createParser(json);
+    return new JsonParserDelegate(TREES.getStreamingFactory().createParser(json)) {
+      @Override
+      public NumberType getNumberType() throws IOException {
+        return super.getNumberType() == NumberType.INT ? NumberType.LONG : super.getNumberType();
+      }
+    };
   }
 
   /**
@@ -36,7 +37,7 @@ public final class JsonValues {
       if (json.nextToken() == null) {
         throw new IOException("no JSON, but nothing");
       }
-      return value(json);
+      return TREES.anyFrom(json);
     }
   }
 
@@ -59,70 +60,12 @@ public final class JsonValues {
     }
   }
 
-  private static Object value(JsonParser json) throws IOException {
-    return switch (json.currentToken()) {
-      case START_OBJECT -> {
-        Map<String, Object> map = new LinkedHashMap<>();
-        while (json.nextToken() != JsonToken.END_OBJECT) {
-          String name = json.currentName();
-          json.nextToken();
-          map.put(name, value(json));
-        }
-        yield map;
-      }
-      case START_ARRAY -> {
-        List<Object> list = new ArrayList<>();
-        while (json.nextToken() != JsonToken.END_ARRAY) {
-          list.add(value(json));
-        }
-        yield list;
-      }
-      case VALUE_NUMBER_INT ->
-          json.getNumberType() == JsonParser.NumberType.BIG_INTEGER
-              ? json.getBigIntegerValue()
-              : (Object) json.getLongValue();
-      case VALUE_NUMBER_FLOAT -> json.getDecimalValue();
-      case VALUE_TRUE -> true;
-      case VALUE_FALSE -> false;
-      case VALUE_NULL -> null;
-      default -> json.getText();
-    };
-  }
-
   /** The value on one line. */
   public static String print(Object value) {
-    StringWriter text = new StringWriter();
-    try (JsonGenerator json = JSON.createGenerator(text)) {
-      write(json, value);
+    try {
+      return TREES.asString(value);
     } catch (IOException e) {
       throw new UncheckedIOException(e); // It is written to a text.
-    }
-    return text.toString();
-  }
-
-  private static void write(JsonGenerator json, Object value) throws IOException {
-    switch (value) {
-      case null -> json.writeNull();
-      case Map<?, ?> map -> {
-        json.writeStartObject();
-        for (Map.Entry<?, ?> entry : map.entrySet()) {
-          json.writeFieldName(entry.getKey().toString());
-          write(json, entry.getValue());
-        }
-        json.writeEndObject();
-      }
-      case Iterable<?> list -> {
-        json.writeStartArray();
-        for (Object each : list) {
-          write(json, each);
-        }
-        json.writeEndArray();
-      }
-      case Long number -> json.writeNumber(number);
-      case BigInteger number -> json.writeNumber(number);
-      case BigDecimal number -> json.writeNumber(number);
-      case Boolean truth -> json.writeBoolean(truth);
-      default -> json.writeString(value.toString());
     }
   }
 }

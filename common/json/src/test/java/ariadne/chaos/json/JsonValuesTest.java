@@ -28,7 +28,7 @@ class JsonValuesTest {
     return switch (random.nextInt(depth == 0 ? 5 : 7)) {
       case 0 -> null;
       case 1 -> random.nextBoolean();
-      case 2 -> random.nextLong();
+      case 2 -> random.nextLong() >> random.nextInt(64);
       case 3 -> new BigDecimal(random.nextInt() + ".25");
       case 4 -> text(random);
       case 5 -> {
@@ -54,6 +54,13 @@ class JsonValuesTest {
         .filter(each -> Character.getType(each) != Character.SURROGATE)
         .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
         .toString();
+  }
+
+  @Test
+  void numbersKeepTheirDigitsAndTheLastOfTwoEqualNamesCounts() throws IOException {
+    String numbers = "[1,0.10000000000000000001,123456789012345678901234567890,1.0]";
+    assertThat(JsonValues.print(JsonValues.read(numbers))).isEqualTo(numbers);
+    assertThat(JsonValues.object("{\"a\":1,\"a\":2}")).isEqualTo(Map.of("a", 2L));
   }
 
   @Test
