@@ -260,6 +260,11 @@ public record TestSpec(
     return next;
   }
 
+  /** The option that makes another command use the same store. */
+  public static List<String> storeArguments(Path store) {
+    return store.equals(DEFAULT_STORE) ? List.of() : option("--store", store);
+  }
+
   /** Name of the test in the store: {@code register}, or {@code register-stale-reads}. */
   public String testName() {
     return workload.replaceFirst(":.*", "").replace(',', '-')
@@ -289,7 +294,7 @@ public record TestSpec(
     addIf(rounds != 1, words, "--rounds", rounds);
     words.addAll(stopGoal.arguments());
     addIf(isReplay, words, "--is-replay", true);
-    addIf(!store.equals(DEFAULT_STORE), words, "--store", store);
+    words.addAll(storeArguments(store));
     return words;
   }
 

@@ -61,6 +61,7 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
     gaps.addAll(unchecked(result));
     if (plan.nodes() >= FailoverDefaults.NODES
         && !plan.hasRoles()
+        && !plan.isReplay()
         && plan.pace() != FaultPace.FAILOVER
         && !plan.pacesFailovers()) {
       gaps.add("rapid failovers");

@@ -336,6 +336,17 @@ final class TestSummaryTest {
   }
 
   @Test
+  void theSuggestedReplayUsesTheSameStoreAndIsNotAskedForAnotherPace() {
+    TestSpec plan = TestFixture.PLAN.with(it -> it.store = Path.of("my store"));
+    assertThat(TestFixture.resultOf(TestFixture.stale().result(DIRECTORY, plan)).next())
+        .endsWith(" --store 'my store'");
+    JudgedTest replay = TestFixture.valid().result(DIRECTORY, plan.with(it -> it.isReplay = true));
+    assertThat(RunNotes.texts(TestFixture.resultOf(replay).notes(), NoteKind.NOT_TESTED))
+        .contains("other workloads")
+        .doesNotContain("rapid failovers");
+  }
+
+  @Test
   void everyVerdictSaysWhatWasExercised() {
     for (TestFixture run : List.of(TestFixture.valid(), TestFixture.stale())) {
       assertThat(verbose(run))

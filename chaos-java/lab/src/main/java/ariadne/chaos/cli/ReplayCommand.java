@@ -105,9 +105,7 @@ public final class ReplayCommand implements Subcommand {
         Launcher.named("./ariadne replay ")
             + ShellQuotes.quote((isSaved ? save : source).toString())
             + (isSaved ? "" : ShellQuotes.words(given))
-            + (store.equals(TestSpec.DEFAULT_STORE)
-                ? ""
-                : ShellQuotes.words(TestSpec.option("--store", store)));
+            + ShellQuotes.words(TestSpec.storeArguments(store));
     RunResult result = new ReplaySummary(series).result(save(series.measured()), again);
     // A rate under other options says nothing about the stored test.
     RegressionFile kept = given.isEmpty() ? series.measured() : stored;
