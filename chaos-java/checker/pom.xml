@@ -28,7 +28,7 @@
                 <root>${project.build.sourceDirectory}</root>
                 <root>${project.basedir}/../../common/cli/src/main/java</root>
               </compileSourceRoots>
-              <excludes><exclude>ariadne/command/**</exclude></excludes>
+              <includes><include>ariadne/checker/**</include><include>ariadne/text/**</include></includes>
             </configuration>
           </execution>
         </executions>

@@ -16,6 +16,27 @@
   <dependencies>
     <dependency><groupId>ariadne</groupId><artifactId>ariadne-paxos</artifactId></dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The jar includes the reader of private keys, and so needs no jar of the commands. -->
+            <id>default-compile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.build.sourceDirectory}</root>
+                <root>${project.basedir}/../../common/cli/src/main/java</root>
+              </compileSourceRoots>
+              <excludes><exclude>ariadne/command/**</exclude><exclude>ariadne/text/**</exclude></excludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
   <profiles>
     <profile>
       <!-- Installs the sources and Javadoc jars too. The script that writes them needs bash. -->

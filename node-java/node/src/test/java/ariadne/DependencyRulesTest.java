@@ -87,6 +87,7 @@ class DependencyRulesTest {
               "java.net",
               "java.nio*",
               "java.security*",
+              "ariadne.pem",
               "javax.naming*",
               "javax.security.auth.x500",
               "javax.net.ssl"),
@@ -227,7 +228,7 @@ class DependencyRulesTest {
   void theRulesCoverEveryPackage() {
     List<String> ruled = new ArrayList<>(MAY_IMPORT.keySet());
     ruled.addAll(ROOMS);
-    ruled.addAll(List.of("ariadne.command", "ariadne.text"));
+    ruled.addAll(List.of("ariadne.command", "ariadne.pem", "ariadne.text"));
     assertThat(CLASSES.stream().map(JavaClass::getPackageName).distinct())
         .containsExactlyInAnyOrderElementsOf(ruled);
   }

@@ -1,5 +1,6 @@
 package ariadne.transport;
 
+import ariadne.pem.PemKey;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package ariadne.transport;
+package ariadne.pem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package ariadne.transport;
+package ariadne.pem;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * elliptic curves (SEC1, RFC 5915). The JDK reads only PKCS#8, which is the others in a frame that
  * names the algorithm.
  */
-final class PemKey {
+public final class PemKey {
   private static final Pattern KEY =
       Pattern.compile(
           "-----BEGIN ((?:RSA |EC |ENCRYPTED )?PRIVATE KEY)-----(.*?)-----END \\1-----",
@@ -49,7 +49,7 @@ final class PemKey {
    *
    * @throws GeneralSecurityException when there is none that can be used, with one clear line
    */
-  static PrivateKey read(Path file) throws IOException, GeneralSecurityException {
+  public static PrivateKey read(Path file) throws IOException, GeneralSecurityException {
     Matcher key = KEY.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
     if (!key.find()) {
       throw new GeneralSecurityException(file + " has no private key in PEM");
