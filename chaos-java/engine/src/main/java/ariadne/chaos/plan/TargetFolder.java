@@ -71,6 +71,14 @@ public record TargetFolder(Path path, Map<String, String> properties, String rol
 
   private static final Set<String> PATTERNS = Set.of("success", "failure", "refusal", "crash");
 
+  /**
+   * One quoted text, or several in a list. JSON such as {@code "status":"ok"} does not match, nor
+   * does a command such as {@code "$CLI" get "{key}"}.
+   */
+  private static final Pattern QUOTED =
+      Pattern.compile(
+          "(?s)([\"'`])(?:(?!\\1).)*+\\1((\\w|\\1|\\s*[|,\\n]\\s*[\"'`]).*[\"'`]|\\1)?(\\s+#.*)?");
+
   private static final String EVENT = "event[.][a-z][a-z0-9-]*";
   private static final List<String> DECLARABLE = List.of("leave", "join", "recover");
   private static final String PROGRAM = FaultKind.PROGRAM.label();
@@ -114,6 +122,7 @@ public record TargetFolder(Path path, Map<String, String> properties, String rol
               + (read.containsKey(Contract.ROLES) && name.contains(".")
                   ? "; only these can name a role: " + String.join(", ", RoleKeys.KEYS)
                   : "; there are: " + String.join(", ", PROPERTIES)));
+      refuseQuotes(file, name, properties.get(name));
     }
     SecretFiles.noticeTarget(folder);
     TargetFolder target =
@@ -133,6 +142,21 @@ public record TargetFolder(Path path, Map<String, String> properties, String rol
             target.lagWrites(),
             target.lagBytes());
     return target;
+  }
+
+  /** A shell removes the quotation marks around an option's value, but here they would be text. */
+  private static void refuseQuotes(Path file, String name, String value) {
+    String plain = value.replaceAll("[“”„‟«»＂]", "\"").replaceAll("[‘’‚‛‹›´]", "'");
+    String[] texts =
+        name.equals("hunt-options") ? plain.split("(^|\\s)--[a-z-]+=") : new String[] {plain};
+    String remedy =
+        PATTERNS.contains(RoleKeys.base(name))
+            ? ". To match the marks too, put the pattern in parentheses"
+            : name.matches(EVENT) ? ". If the log has them, remove only the last" : "";
+    require(
+        Stream.of(texts).noneMatch(text -> QUOTED.matcher(text.strip()).matches()),
+        "%s: the value of %s is in quotation marks, which would be a part of it; remove them%s"
+            .formatted(file, name, remedy));
   }
 
   /**

@@ -1,8 +1,10 @@
 package ariadne.chaos.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.chaos.plan.TargetFolder;
+import ariadne.command.BadInput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +24,53 @@ final class TargetPropertiesTest {
         folder.resolve("target.properties"), "header=Pin: zq9\n" + key + "=(?:E) \\d\\\\w");
     ShrunkTest.copyTarget(folder, copy);
     assertThat(TargetFolder.read(copy).property(key, "")).isEqualTo("(?:E) \\d\\w");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "crash=\"fatal error\"",
+        "crash = 'fatal error' ",
+        "crash=`fatal error`",
+        "crash=“fatal error”",
+        "crash=„fatal error“",
+        "crash=‘can’t open’",
+        "crash=«fatal error»",
+        "crash=\"fatal error\" # of Go",
+        "crash=\"fatal error\" | 'panic'",
+        "crash=\"level=\\\"fatal\\\"\"",
+        "success='\"ok\":true'",
+        "failure=\"error\"",
+        "refusal=\"not the leader\"",
+        "event.snapshot=\"saved\"",
+        "log-file=\"a.log\", \"b.log\"",
+        "value-at=\"\"",
+        "may-exit='never'",
+        "hunt-options=--rate=5 --crash=\"panic\" --nodes=3"
+      })
+  void aQuotedValueIsRefused(String line) throws IOException {
+    Files.writeString(folder.resolve("target.properties"), line);
+    assertThatThrownBy(() -> TargetFolder.read(folder))
+        .isInstanceOf(BadInput.class)
+        .hasMessageContaining(line.split(" ?=")[0] + " is in quotation marks");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "success=\"status\":\"ok\"",
+        "success=\"status\".*\"ok\"",
+        "success=\"acks\":[23]",
+        "failure=(\"error\")",
+        "crash=level=\"fatal\"",
+        "event.snapshot=\"saved",
+        "header=Accept: \"7\"",
+        "read=\"./my get\" \"{key}\""
+      })
+  void otherQuotationMarksAreText(String line) throws IOException {
+    Files.writeString(folder.resolve("target.properties"), line);
+    String[] parts = line.split("=", 2);
+    assertThat(TargetFolder.read(folder).property(parts[0], "")).isEqualTo(parts[1]);
   }
 
   @Test
