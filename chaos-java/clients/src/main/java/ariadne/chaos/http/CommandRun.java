@@ -53,8 +53,17 @@ final class CommandRun {
   static HttpAnswer run(
       CommandTemplate command, RequestValues values, Map<String, String> environment, long millis)
       throws NoHttpAnswer, InterruptedException {
+    try (CurlHome curl = CurlHome.create()) {
+      return await(start(command, values, environment, curl), command, values, curl, millis);
+    } catch (IOException e) {
+      throw new NoHttpAnswer("a temporary file of the command failed: " + e.getMessage(), true);
+    }
+  }
+
+  private static HttpAnswer await(
+      Process process, CommandTemplate command, RequestValues values, CurlHome curl, long millis)
+      throws NoHttpAnswer, InterruptedException, IOException {
     long deadline = System.nanoTime() + millis * 1_000_000;
-    Process process = start(command, values, environment);
     boolean hasEnded = false;
     try {
       Future<String> stdout = collect(process.getInputStream());
@@ -65,7 +74,7 @@ final class CommandRun {
       if (!hasEnded) {
         throw new TimeoutException();
       }
-      return answer(command, values, process.exitValue(), output, errors);
+      return answer(command, values, process.exitValue(), curl.lastStatus(), output, errors);
     } catch (TimeoutException e) {
       throw new NoHttpAnswer("no answer within " + millis + " ms", true, ReplyOutcome.NO_ANSWER);
     } catch (ExecutionException e) {
@@ -80,7 +89,7 @@ final class CommandRun {
   }
 
   private static Process start(
-      CommandTemplate command, RequestValues values, Map<String, String> environment)
+      CommandTemplate command, RequestValues values, Map<String, String> environment, CurlHome curl)
       throws NoHttpAnswer {
     List<String> words = new ArrayList<>(NEW_GROUP);
     // Without a group of its own, the command would get the Ctrl-C that is meant for the lab.
@@ -92,6 +101,7 @@ final class CommandRun {
     builder.environment().putAll(environment);
     try {
       builder.environment().putAll(command.variables(values));
+      curl.install(builder.environment());
       return ClientProcesses.start(builder);
     } catch (IOException | IllegalArgumentException e) { // A store's version may contain a NUL.
       throw new NoHttpAnswer("the command did not start: " + e.getMessage(), false);
@@ -116,7 +126,12 @@ final class CommandRun {
   }
 
   private static HttpAnswer answer(
-      CommandTemplate command, RequestValues values, int exitCode, String output, String errors)
+      CommandTemplate command,
+      RequestValues values,
+      int exitCode,
+      int httpStatus,
+      String output,
+      String errors)
       throws NoHttpAnswer {
     if (exitCode > SIGNALED && exitCode <= SIGNALED + MAX_SIGNAL) {
       throw new NoHttpAnswer("the command was ended by signal " + (exitCode - SIGNALED), true);
@@ -124,7 +139,8 @@ final class CommandRun {
     boolean hasOnlyStderr = output.isBlank() && !errors.isBlank();
     String body = exitCode != 0 || hasOnlyStderr ? output + errors : output;
     HttpAnswer answer =
-        new HttpAnswer(CommandStatus.of(exitCode, hasOnlyStderr), body, values, Map.of(), true);
+        new HttpAnswer(
+            CommandStatus.of(exitCode, httpStatus, hasOnlyStderr), body, values, Map.of(), true);
     if (!CANNOT_RUN.contains(exitCode)) {
       RUNNABLE.add(command.source());
     } else if (!RUNNABLE.contains(command.source())) {

@@ -31,7 +31,9 @@ record HttpAnswer(
 
   /** Whether a command failed and said why. Tools fail silently for all kinds of reasons. */
   boolean isExplainedFailure() {
-    return CommandStatus.isFailure(status) && !body.isBlank();
+    int http = CommandStatus.httpError(status);
+    return CommandStatus.isFailure(status)
+        && (!body.isBlank() || HttpStatus.answersRead(http) || HttpStatus.isConflict(http));
   }
 
   boolean isSuccess() {

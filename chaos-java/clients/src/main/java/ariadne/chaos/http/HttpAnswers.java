@@ -59,7 +59,10 @@ final class HttpAnswers {
         switch (known.meaning) {
           case SUCCESS -> api.hasSuccessMark(sample);
           case ABSENT ->
-              (!sample.isOfCommand() && HttpStatus.answersRead(sample.status()))
+              HttpStatus.answersRead(
+                      sample.isOfCommand()
+                          ? CommandStatus.httpError(sample.status())
+                          : sample.status())
                   || SAYS_ABSENT.matcher(sample.body().replace(sample.request().key(), "")).find();
           default -> false;
         };

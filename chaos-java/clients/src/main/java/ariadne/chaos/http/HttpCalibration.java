@@ -346,7 +346,7 @@ final class HttpCalibration {
   private HttpAnswer confirmAbsence(HttpTransport node, String key, String value)
       throws NoHttpAnswer, InterruptedException {
     HttpAnswer read = node.read(key);
-    if (CommandStatus.isFailure(read.status()) && read.body().isBlank()) {
+    if (CommandStatus.isFailure(read.status()) && !read.isExplainedFailure()) {
       throw new NoHttpAnswer(
           "a read of an absent key gives only "
               + read.shown()
