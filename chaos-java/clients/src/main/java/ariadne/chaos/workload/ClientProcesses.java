@@ -16,7 +16,11 @@ public final class ClientProcesses {
   private static boolean isExiting;
 
   static {
-    Runtime.getRuntime().addShutdownHook(new Thread(ClientProcesses::endAll));
+    try {
+      Runtime.getRuntime().addShutdownHook(new Thread(ClientProcesses::endAll));
+    } catch (IllegalStateException e) {
+      isExiting = true;
+    }
   }
 
   private ClientProcesses() {}

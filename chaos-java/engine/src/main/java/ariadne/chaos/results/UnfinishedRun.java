@@ -42,7 +42,7 @@ public final class UnfinishedRun {
   public <T, E extends Exception> T guard(GuardedWork<T, E> work)
       throws E, IOException, InterruptedException {
     Thread hook = new Thread(() -> abort("a signal ended the run"), "store the result");
-    Runtime.getRuntime().addShutdownHook(hook);
+    JvmExit.addHook(hook);
     try {
       return work.run();
     } catch (Throwable e) {

@@ -7,6 +7,15 @@ package ariadne.chaos.lab;
 public final class JvmExit {
   private JvmExit() {}
 
+  /** Registers a shutdown hook, unless the exit has begun. Another hook may be the caller. */
+  public static void addHook(Thread hook) {
+    try {
+      Runtime.getRuntime().addShutdownHook(hook);
+    } catch (IllegalStateException e) {
+      return; // The JVM halts once the earlier hooks have finished.
+    }
+  }
+
   public static boolean hasBegun() {
     try {
       Runtime.getRuntime().removeShutdownHook(new Thread(() -> {})); // Java has no direct query.

@@ -1,5 +1,6 @@
 package ariadne.chaos.network;
 
+import ariadne.chaos.lab.JvmExit;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.SystemTool;
 import ariadne.chaos.process.InterruptHandler;
@@ -157,7 +158,7 @@ public final class NetworkNamespaces {
   public static int reexec(ProcessBuilder command) {
     try {
       Process child = command.inheritIO().start();
-      Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(child), "stop the lab"));
+      JvmExit.addHook(new Thread(() -> stop(child), "stop the lab"));
       InterruptHandler.onEach(() -> forwardInterrupt(child));
       return child.waitFor();
     } catch (IOException e) {

@@ -112,7 +112,7 @@ final class JunitReport {
    */
   int run(ReportedWork work) throws Exception {
     if (file != null || markdown.isPresent()) {
-      Runtime.getRuntime().addShutdownHook(new Thread(this::writeOnExit, "write the JUnit report"));
+      JvmExit.addHook(new Thread(this::writeOnExit, "write the JUnit report"));
     }
     try {
       return work.run(this);

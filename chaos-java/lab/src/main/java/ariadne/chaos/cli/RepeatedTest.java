@@ -67,13 +67,12 @@ final class RepeatedTest {
   int run(int minutes, JunitReport report) throws IOException, InterruptedException {
     report.begin(plan.testName(), output);
     CompletableFuture<Void> written = new CompletableFuture<>();
-    Runtime.getRuntime()
-        .addShutdownHook(
-            new Thread(
-                () ->
-                    written
-                        .completeOnTimeout(null, TestProcess.STOP_SECONDS, TimeUnit.SECONDS)
-                        .join()));
+    JvmExit.addHook(
+        new Thread(
+            () ->
+                written
+                    .completeOnTimeout(null, TestProcess.STOP_SECONDS, TimeUnit.SECONDS)
+                    .join()));
     long startNanos = System.nanoTime();
     long seed = plan.seed();
     try {

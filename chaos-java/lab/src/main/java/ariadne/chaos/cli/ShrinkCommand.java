@@ -169,7 +169,7 @@ public final class ShrinkCommand implements Subcommand {
         new ShrunkTest.Effort(
             minutes == null ? TIMED_MINUTES : minutes, tries == null ? 2 : tries, CONFIRMATIONS, 1);
     Thread onSignal = new Thread(() -> printBest(search), "best result");
-    Runtime.getRuntime().addShutdownHook(onSignal);
+    JvmExit.addHook(onSignal);
     search.forecast(effort).forEach(System.out::println);
     try {
       MinimalFaults found = search.shrink(effort);

@@ -47,6 +47,10 @@ final class OneOutcomeTest {
             "--lab=proxy",
             "--rate=100",
             "--concurrency=3"));
+    launch(words);
+  }
+
+  private void launch(List<String> words) throws IOException {
     ProcessBuilder child = LabLauncher.child(words);
     // A build ignores SIGINT in the background, and SIGHUP under nohup. Children inherit that.
     String reset = "$SIG{INT} = $SIG{HUP} = 'DEFAULT'; exec @ARGV";
@@ -136,6 +140,17 @@ final class OneOutcomeTest {
       assertThat(read("store/latest/results.json")).contains("\"verdict\":\"invalid", "proved");
       assertThat(RunResult.read(latest).failures()).hasSize(1);
     }
+  }
+
+  @Test
+  void aCancelledMaelstromTestPrintsNoStackTrace() throws Exception {
+    Path echo = Path.of("../examples/maelstrom/echo.py").toAbsolutePath();
+    String history = "store/latest/history.edn";
+    launch(List.of("maelstrom", "test", "--workload=echo", "--node-count=1", "--bin=" + echo));
+    signalWhen("TERM", () -> Files.exists(place.resolve(history)) && read(history).contains(":ok"));
+
+    assertThat(process.waitFor()).isEqualTo(143);
+    assertThat(read("terminal")).contains("a signal ended the run").doesNotContain("Exception");
   }
 
   @Test
