@@ -124,7 +124,7 @@
     (update parsed :options
             (fn [options]
               (cond-> (-> options
-                          (assoc :machines (into {} (map (juxt :name identity)) machines))
+                          (assoc :machines (inventory/overridden machines options))
                           (assoc :client-file (client-file options))
                           (update :username #(or % user "root"))
                           (update :ssh-private-key #(or % key)))

@@ -1,8 +1,9 @@
 (ns jepsen.ariadne.remote
-  "Jepsen's SSH with the addresses, ports and known hosts of the inventory. So the control machine
+  "Jepsen's SSH with the addresses, logins and known hosts of the inventory. So the control machine
   need not resolve the names of the nodes. Files travel over the open connection: Jepsen would run
   scp, which offers the keys of the user's agent first, and writes to ~/.ssh/known_hosts."
   (:require [clojure.java.io :as io]
+            [jepsen.ariadne.inventory :as inventory]
             [jepsen.ariadne.shell :as shell]
             [jepsen.ariadne.timeouts :as timeouts]
             [jepsen.control :as c]
@@ -145,10 +146,7 @@
 (defrecord ByInventory [remote machines call]
   core/Remote
   (connect [this {:keys [host] :as spec}]
-    (let [{:keys [address port known-hosts]} (machines host)
-          spec (cond-> (assoc spec :known-hosts known-hosts)
-                 address (assoc :host address)
-                 port    (assoc :port port))]
+    (let [spec (inventory/ssh-spec spec (machines host))]
       (assoc this :remote (core/connect remote spec), :spec spec, :root-shell (atom nil))))
   (disconnect! [this]
     (try (close-shell! (:root-shell this))

@@ -63,7 +63,8 @@
 (defn- error [& args] (first (:errors (apply parse args))))
 
 (deftest a-mistake-is-reported-in-one-line
-  (is (= "no/such.ini: there is no such inventory file" (error "--inventory" "no/such.ini")))
+  (is (= "can't read the inventory no/such.ini: there is no such file"
+         (error "--inventory" "no/such.ini")))
   (is (= "--nodes-file no/such: there is no such file" (error "--nodes-file" "no/such")))
   (is (= "--no-ssh needs --cluster-file FILE of a running cluster"
          (error "--no-ssh" "--nemesis" "none")))

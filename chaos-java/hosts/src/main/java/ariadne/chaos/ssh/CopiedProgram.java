@@ -87,7 +87,7 @@ record CopiedProgram(
   /** A machine may resolve its own name to a loopback address, so the name is resolved here. */
   private static String address(InventoryHost host) {
     try {
-      return Stream.of(InetAddress.getAllByName(host.address()))
+      return Stream.of(InetAddress.getAllByName(host.nodeAddress()))
           .filter(Inet4Address.class::isInstance)
           .findFirst()
           .orElseThrow(UnknownHostException::new)

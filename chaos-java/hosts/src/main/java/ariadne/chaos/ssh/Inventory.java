@@ -3,7 +3,7 @@ package ariadne.chaos.ssh;
 import ariadne.command.BadInput;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ public record Inventory(Path file, List<InventoryHost> hosts) {
   private static final int MAX_NODES = 9;
   private static final Pattern TEMPLATE = Pattern.compile("\\{\\{\\s*(\\w+)\\s*}}");
   private static final Pattern KNOWN_HOSTS =
-      Pattern.compile("UserKnownHostsFile[=\\s]\\s*(\"[^\"]*\"|\\S+)");
+      Pattern.compile("UserKnownHostsFile[=\\s]\\s*(\"[^\"]*\"|[^\\s']+)");
 
   public Inventory {
     hosts = List.copyOf(hosts);
@@ -44,21 +44,45 @@ public record Inventory(Path file, List<InventoryHost> hosts) {
    * @throws BadInput for any mistake in it, in one line with the name of the file
    */
   public static Inventory read(Path file) {
-    InventoryFile content = InventoryFile.read(file);
-    List<InventoryHost> hosts = new ArrayList<>();
-    for (String name : nodeNames(content, file)) {
-      hosts.add(new HostVariables(file, name, content.variablesOf(name)).host());
-    }
+    List<InventoryHost> hosts =
+        machines(file).stream().sorted(Comparator.comparing(InventoryHost::name)).toList();
+    Inventory inventory = new Inventory(file, hosts);
+    requireNodeNames(inventory.nodes(), file);
     requireDifferentAddresses(hosts, file);
-    return new Inventory(file, hosts);
+    for (InventoryHost host : hosts) {
+      host.key().ifPresent(key -> requireReadable(file, host, "key", key));
+      if (!host.knownHosts().equals(usualKnownHosts())) {
+        requireReadable(file, host, "known-hosts", host.knownHosts());
+      }
+    }
+    return inventory;
   }
 
-  /** The hosts of the group, sorted, which must be called n1, n2 and so on. */
-  private static List<String> nodeNames(InventoryFile content, Path file) {
-    if (!content.hasGroup(GROUP)) {
-      throw new BadInput("the inventory " + file + " has no group [" + GROUP + "]");
-    }
-    List<String> names = content.hostsOf(GROUP).stream().sorted().toList();
+  /**
+   * The hosts of the group in the file's order, whatever their names and number. The Jepsen suite
+   * calls this, and fails as {@link #read} does.
+   */
+  public static List<InventoryHost> machines(Path file) {
+    InventoryFile content = InventoryFile.read(file);
+    BadInput.require(
+        content.hasGroup(GROUP), "the inventory " + file + " has no group [" + GROUP + "]");
+    return content.hostsOf(GROUP).stream()
+        .map(name -> new HostVariables(file, name, content.variablesOf(name)).host())
+        .toList();
+  }
+
+  private static void requireReadable(Path file, InventoryHost host, String what, Path path) {
+    BadInput.require(
+        Files.isReadable(path),
+        "the inventory %s names the %s file %s for %s, and there is no such file that can be read"
+            .formatted(file, what, path, host.name()));
+  }
+
+  private static Path usualKnownHosts() {
+    return Path.of(System.getProperty("user.home"), ".ssh/known_hosts");
+  }
+
+  private static void requireNodeNames(List<String> names, Path file) {
     if (names.size() < MIN_NODES || names.size() > MAX_NODES) {
       throw new BadInput(
           ("the inventory %s has %d %s in [%s]; %d to %d are needed, since fewer than %d survive"
@@ -80,7 +104,6 @@ public record Inventory(Path file, List<InventoryHost> hosts) {
                 .formatted(file, names.get(i), GROUP, names.size(), names.size()));
       }
     }
-    return names;
   }
 
   private static void requireDifferentAddresses(List<InventoryHost> hosts, Path file) {
@@ -99,53 +122,47 @@ public record Inventory(Path file, List<InventoryHost> hosts) {
   private record HostVariables(Path file, String name, Map<String, String> variables) {
 
     InventoryHost host() {
-      String user = value("ansible_user").orElseGet(() -> System.getProperty("user.name"));
       String connection = value("ansible_connection").orElse("ssh");
-      if (!connection.equals("ssh")) {
+      if (!connection.matches("(ansible[.]builtin[.])?ssh|smart")) {
         throw badVariable("ansible_connection", "is " + connection + "; this lab speaks SSH");
       }
-      for (String variable : List.of("ansible_user", "ansible_host")) {
-        if (value(variable).orElse("").matches(".*\\s#.*")) {
-          throw badVariable(
-              variable,
-              "is \""
-                  + value(variable).get()
-                  + "\" for Ansible: a comment needs its own line here");
-        }
-      }
+      String address = word(spelling("host")).orElse(name);
       return new InventoryHost(
           name,
-          value("ansible_host").orElse(name),
-          port("ansible_port", 22),
-          user,
-          privateKey(),
+          address,
+          port(spelling("port"), 22),
+          word(spelling("user")).orElseGet(() -> System.getProperty("user.name")),
+          value(spelling("private_key_file")).map(this::path),
           knownHosts(),
+          word("ariadne_address").orElse(address),
           port("ariadne_port", 7001));
     }
 
-    private Optional<Path> privateKey() {
-      String variable = "ansible_ssh_private_key_file";
-      return value(variable)
-          .or(() -> value("ansible_private_key_file"))
-          .map(it -> readable(variable, "names ", path(it)));
+    /**
+     * Ansible prefers the name with {@code ssh}, even if a group sets it and the host the other.
+     */
+    private String spelling(String setting) {
+      String preferred = "ansible_ssh_" + setting;
+      return variables.containsKey(preferred) ? preferred : "ansible_" + setting;
     }
 
-    private Path readable(String variable, String what, Path path) {
-      if (!Files.isReadable(path)) {
-        throw badVariable(variable, what + path + ", and there is no such file that can be read");
+    private Optional<String> word(String variable) {
+      Optional<String> word = value(variable);
+      if (word.orElse("").matches(".*\\s#.*")) {
+        throw badVariable(
+            variable, "is \"" + word.get() + "\" for Ansible: a comment needs its own line here");
       }
-      return path;
+      return word;
     }
 
     private Path knownHosts() {
-      for (String variable : List.of("ansible_ssh_common_args", "ansible_ssh_extra_args")) {
-        Matcher matcher = KNOWN_HOSTS.matcher(value(variable).orElse(""));
+      for (String arguments : List.of("args", "common_args", "extra_args")) {
+        Matcher matcher = KNOWN_HOSTS.matcher(value("ansible_ssh_" + arguments).orElse(""));
         if (matcher.find()) {
-          Path path = path(matcher.group(1).replace("\"", ""));
-          return readable(variable, "names the known-hosts file ", path);
+          return path(matcher.group(1).replace("\"", ""));
         }
       }
-      return userHome().resolve(".ssh/known_hosts");
+      return usualKnownHosts();
     }
 
     private int port(String variable, int defaultPort) {
@@ -158,10 +175,15 @@ public record Inventory(Path file, List<InventoryHost> hosts) {
       return Integer.parseInt(value);
     }
 
+    /** Ansible resolves a path in the current directory. A missing one is next to the inventory. */
     private Path path(String value) {
-      return (value.startsWith("~/")
-              ? userHome().resolve(value.substring(2))
-              : file.toAbsolutePath().resolveSibling(value))
+      Path path =
+          value.startsWith("~/")
+              ? Path.of(System.getProperty("user.home"), value.substring(2))
+              : Path.of(value);
+      return (Files.exists(path)
+              ? path.toAbsolutePath()
+              : file.toAbsolutePath().resolveSibling(path))
           .normalize();
     }
 
@@ -197,10 +219,6 @@ public record Inventory(Path file, List<InventoryHost> hosts) {
 
     private BadInput badVariable(String variable, String what) {
       return new BadInput("the inventory " + file + ": " + variable + " of " + name + " " + what);
-    }
-
-    private static Path userHome() {
-      return Path.of(System.getProperty("user.home"));
     }
   }
 }

@@ -2,6 +2,7 @@ package ariadne.chaos.ssh;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,6 +17,11 @@ final class InventoryWords {
   private static final Pattern ESCAPE = Pattern.compile("\\\\([0-3]?[0-7]{1,2}|.)");
   private static final Pattern COMMENT = Pattern.compile("\\s*(?:#.*)?");
 
+  private static final Pattern PART =
+      Pattern.compile("'([^']*+)'|\"((?:[^\"\\\\]|\\\\.)*+)\"|\\\\(.)");
+  private static final Pattern WORD =
+      Pattern.compile("\\G\\s*+((?:" + PART.pattern() + "|[^\\s'\"\\\\#])++)");
+
   private InventoryWords() {}
 
   /**
@@ -25,39 +31,29 @@ final class InventoryWords {
    */
   static List<String> split(String line) {
     List<String> words = new ArrayList<>();
-    StringBuilder word = null;
-    char quote = 0;
-    for (int i = 0; i < line.length() && (quote != 0 || line.charAt(i) != '#'); i++) {
-      char c = line.charAt(i);
-      if (quote == 0 && " \t\r\n".indexOf(c) >= 0) {
-        if (word != null) {
-          words.add(word.toString());
-        }
-        word = null;
-        continue;
-      }
-      word = word == null ? new StringBuilder() : word;
-      if (c == quote) {
-        quote = 0;
-      } else if (quote == 0 && (c == '\'' || c == '"')) {
-        quote = c;
-      } else if (c != '\\' || quote == '\'') {
-        word.append(c);
-      } else if (++i == line.length()) {
-        throw new IllegalArgumentException("nothing follows the last \\");
-      } else {
-        // Between double quotes it only stands before a quote or another one.
-        boolean stays = quote == '"' && line.charAt(i) != '"' && line.charAt(i) != '\\';
-        word.append(stays ? "\\" : "").append(line.charAt(i));
-      }
+    Matcher word = WORD.matcher(line);
+    int end = 0;
+    while (word.find()) {
+      words.add(PART.matcher(word.group(1)).replaceAll(InventoryWords::unquoted));
+      end = word.end();
     }
-    if (quote != 0) {
-      throw new IllegalArgumentException("the quote " + quote + " is never closed");
-    }
-    if (word != null) {
-      words.add(word.toString());
+    String rest = line.substring(end).strip();
+    if (!COMMENT.matcher(rest).matches()) {
+      throw new IllegalArgumentException(
+          rest.equals("\\")
+              ? "nothing follows the last \\"
+              : "the quote " + rest.charAt(0) + " is never closed");
     }
     return words;
+  }
+
+  private static String unquoted(MatchResult part) {
+    // Between double quotes, a backslash escapes only a quote or another backslash.
+    String text =
+        part.group(2) != null
+            ? part.group(2).replaceAll("\\\\([\"\\\\])", "$1")
+            : Objects.requireNonNullElse(part.group(1), part.group(3));
+    return Matcher.quoteReplacement(text);
   }
 
   /** The text of a value. Ansible reads texts and numbers as Python does, all else as it stands. */

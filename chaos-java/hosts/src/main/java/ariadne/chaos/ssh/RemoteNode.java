@@ -141,11 +141,11 @@ final class RemoteNode {
 
   /** HOST:PORT where clients reach the node. */
   String clientAddress() {
-    return host().address() + ":" + program.clientPort();
+    return host().nodeAddress() + ":" + program.clientPort();
   }
 
   private InetSocketAddress address() {
-    return new InetSocketAddress(host().address(), program.clientPort());
+    return new InetSocketAddress(host().nodeAddress(), program.clientPort());
   }
 
   /** Whether the node accepts a connection, dead or paused as it may be. */

@@ -20,7 +20,14 @@ class FakeSystemdMachine extends SshMachine {
   FakeSystemdMachine(String name, int clientPort) {
     super(
         new InventoryHost(
-            name, "127.0.0.1", 22, "vagrant", Optional.empty(), Path.of("/none"), clientPort),
+            name,
+            "127.0.0.1",
+            22,
+            "vagrant",
+            Optional.empty(),
+            Path.of("/none"),
+            "127.0.0.1",
+            clientPort),
         Optional.empty());
   }
 

@@ -149,7 +149,7 @@ final class SshMachineTest {
     assertRefused(sshd.host(), "cannot be reached: Connection refused");
     assertRefused(
         new InventoryHost(
-            "n1", "nowhere.invalid", 22, "root", Optional.of(sshd.key), sshd.knownHosts, 7001),
+            "n1", "nowhere.invalid", 22, "root", Optional.of(sshd.key), sshd.knownHosts, "", 7001),
         "cannot be reached: the host name is unknown");
   }
 

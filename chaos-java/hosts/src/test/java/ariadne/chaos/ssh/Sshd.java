@@ -119,7 +119,8 @@ final class Sshd implements AutoCloseable {
   }
 
   InventoryHost host(Optional<Path> otherKey, Path otherKnownHosts) {
-    return new InventoryHost("n1", "127.0.0.1", port, USER, otherKey, otherKnownHosts, 7001);
+    return new InventoryHost(
+        "n1", "127.0.0.1", port, USER, otherKey, otherKnownHosts, "127.0.0.1", 7001);
   }
 
   /** Closes all connections. New ones still work. */
