@@ -23,7 +23,6 @@ import ariadne.chaos.workload.JavaDatabase;
 import ariadne.chaos.workload.ProgramDatabase;
 import ariadne.command.BadInput;
 import ariadne.command.Secrets;
-import ariadne.faults.FaultTiming;
 import ariadne.faults.NodeRoles.NodeRole;
 import java.io.File;
 import java.nio.file.Files;
@@ -53,8 +52,7 @@ public final class TargetOptions {
 
   private static final List<String> OF_NODES =
       List.of(
-          ("--port --ports --keep-stdin --client --answer-seconds --fault-seconds --ready"
-                  + " --start-order --log-file --upgrade --upgrade-image")
+          "--port --ports --keep-stdin --client --answer-seconds --ready --start-order --log-file"
               .split(" "));
 
   /** A command may resolve its target several times. */
@@ -133,31 +131,12 @@ public final class TargetOptions {
   @Mixin private JdbcOptions jdbc = new JdbcOptions();
 
   @Option(
-      names = "--fault-seconds",
-      paramLabel = "MIN-MAX",
-      description = "With --start or --target: the duration of each fault (default: 2-5).")
-  private String faultSeconds;
-
-  @Option(
       names = "--ready",
       paramLabel = "COMMAND",
       description =
           "A readiness check that exits with 0 if the node at $LAB_ADDRESS is available. The lab"
               + " waits for it before it probes the node with a write and a read.")
   private String ready;
-
-  @Option(
-      names = "--upgrade",
-      paramLabel = "NAME=VALUE",
-      description =
-          "For the fault upgrade: a variable that selects the second version. Repeatable.")
-  private List<String> upgrade;
-
-  @Option(
-      names = "--upgrade-image",
-      paramLabel = "IMAGE",
-      description = "For the fault upgrade, with --image: the image of the second version.")
-  private String upgradeImage;
 
   @Option(
       names = "--start-order",
@@ -177,6 +156,7 @@ public final class TargetOptions {
 
   @Mixin private ImageOptions image = new ImageOptions();
 
+  private final FaultOptions faults = new FaultOptions();
   private TargetFolder folder = TargetFolder.NONE;
   private TestedStore javaStore;
 
@@ -198,15 +178,9 @@ public final class TargetOptions {
     image.setArguments(arguments);
   }
 
-  public void setFaultSeconds(int seconds) {
-    faultSeconds = Integer.toString(seconds);
-  }
-
-  /** For a command that injects no timed faults, but has always accepted the option. */
-  public void warnAboutFaultSeconds() {
-    if (faultSeconds != null) {
-      warn("--fault-seconds has no effect on " + spec.commandLine().getCommandName());
-    }
+  /** A command with timed faults declares these as a mixin of its own. */
+  public FaultOptions faults() {
+    return faults;
   }
 
   /** A command may resolve its options several times, and again inside namespaces. */
@@ -269,9 +243,10 @@ public final class TargetOptions {
       refuseWithRoles(isRemote);
     } else {
       image.setDefaults(folder);
-      addUpgradeImage();
+      folder = faults.addUpgradeImage(folder, image);
     }
-    folder = folder.with("upgrade", upgrade == null ? null : String.join("\n", upgrade));
+    folder =
+        folder.with("upgrade", faults.upgrade == null ? null : String.join("\n", faults.upgrade));
     folder = folder.with("log-file", logFiles == null ? null : String.join(",", logFiles));
     Path place = folder.path() == null ? Path.of("").toAbsolutePath() : folder.path();
     DatabaseCache caches = new DatabaseCache(KnownTargets.cache());
@@ -311,22 +286,13 @@ public final class TargetOptions {
     }
   }
 
-  private void addUpgradeImage() {
-    upgradeImage = upgradeImage != null ? upgradeImage : folder.property("upgrade-image", null);
-    if (upgradeImage != null) {
-      require(image.isGiven(), "--upgrade-image belongs to --image IMAGE");
-      upgradeImage = ImageOptions.located(folder, upgradeImage);
-    }
-    folder = folder.with("upgrade-image", upgradeImage);
-  }
-
   /** Resolves a program written for Maelstrom, which shares a few of these options. */
   public Target resolve(MaelstromOptions maelstrom, UnaryOperator<Contract> overrides) {
     require(!isGiven(), "--maelstrom PROGRAM can't be combined with --start or --target");
     image.takeWords();
     long answerMillis = answerMillis(ProgramDatabase.ANSWER_MILLIS);
     return maelstrom.target(
-        TestedProgram.of(maelstrom.name(), null, answerMillis, timing()),
+        TestedProgram.of(maelstrom.name(), null, answerMillis, faults.timing(folder)),
         overrides.apply(Contract.NEVER_STOPS),
         image.revealedArguments());
   }
@@ -357,7 +323,7 @@ public final class TargetOptions {
         folder.program("primaries"),
         readyByRole,
         startOrder(),
-        timing());
+        faults.timing(folder));
   }
 
   private NodeIo io(boolean isRemote) {
@@ -408,6 +374,7 @@ public final class TargetOptions {
   /** Refuses the options that describe a node or its client. */
   public void refuseOptionsOfNodes() {
     List<String> options = new ArrayList<>(OF_NODES);
+    options.addAll(optionsOf(faults));
     options.addAll(optionsOf(http));
     for (String option : options) {
       require(!isGiven(option), option + " belongs to --start COMMAND or --target DIR");
@@ -416,8 +383,8 @@ public final class TargetOptions {
     image.refuseWords(spec.commandLine().getCommandName());
   }
 
-  private static List<String> optionsOf(ClientKind kind) {
-    return Arrays.stream(kind.getClass().getDeclaredFields())
+  private static List<String> optionsOf(Object mixin) {
+    return Arrays.stream(mixin.getClass().getDeclaredFields())
         .filter(field -> field.isAnnotationPresent(Option.class))
         .map(field -> field.getAnnotation(Option.class).names()[0])
         .toList();
@@ -496,17 +463,6 @@ public final class TargetOptions {
         millis >= 100 && millis <= 60_000,
         "--answer-seconds " + text + ": a number from 0.1 to 60");
     return millis;
-  }
-
-  private FaultTiming timing() {
-    String text = faultSeconds == null ? folder.property("fault-seconds", "2-5") : faultSeconds;
-    MillisRange range = MillisRange.parse("--fault-seconds", text);
-    return FaultTiming.ofActive(range.min(), range.max());
-  }
-
-  /** Whether an option or the target's properties set the duration of faults. */
-  public boolean hasFaultSeconds() {
-    return faultSeconds != null || folder.properties().containsKey("fault-seconds");
   }
 
   private Map<String, String> environment(Path cache) {

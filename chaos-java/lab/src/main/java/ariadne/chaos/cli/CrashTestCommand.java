@@ -359,7 +359,6 @@ public final class CrashTestCommand implements Subcommand {
     require(
         repair == null || (targetOptions.isGiven() && nodes == 1),
         "--repair belongs to --start, --target or --image, with one node");
-    targetOptions.warnAboutFaultSeconds();
     TargetFolder folder = target == null ? TargetFolder.NONE : target.folder();
     int startTimeout = startSeconds != null ? startSeconds : folder.startSeconds();
     SpecRules.requireStartSeconds(startTimeout);

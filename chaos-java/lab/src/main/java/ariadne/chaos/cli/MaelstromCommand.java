@@ -260,7 +260,7 @@ public final class MaelstromCommand implements Subcommand {
     test.workload(MaelstromWorkload.of(workload).workload()).store(store);
     test.maelstrom.set(Path.of(program), beginsWithZero() ? 0 : 1, latency, distribution, topology);
     test.target.setArguments(arguments);
-    Optional.ofNullable(faultSeconds).ifPresent(test.target::setFaultSeconds);
+    Optional.ofNullable(faultSeconds).ifPresent(test.faultOptions::setSeconds);
     test.level.set(hasLevels() ? strongestLevel() : null);
     test.rate = rate;
     test.concurrency = clients(nodes);

@@ -17,6 +17,7 @@ import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.plan.TestTempo;
 import ariadne.chaos.plan.TestTempo.ScalableSetting;
 import ariadne.chaos.ssh.Inventory;
+import ariadne.chaos.targets.FaultOptions;
 import ariadne.chaos.targets.MaelstromOptions;
 import ariadne.chaos.targets.MillisRange;
 import ariadne.chaos.targets.TargetOptions;
@@ -71,6 +72,7 @@ public final class TestOptions {
   @Spec private CommandSpec spec;
 
   @Mixin TargetOptions target = new TargetOptions();
+  @Mixin FaultOptions faultOptions = target.faults();
 
   @Mixin MaelstromOptions maelstrom = new MaelstromOptions();
 
@@ -580,7 +582,7 @@ public final class TestOptions {
             ScalableSetting.TIME_LIMIT,
             hasNewFaults && !isGiven("--time-limit"),
             ScalableSetting.FAULT_SECONDS,
-            hasNewFaults && !target.hasFaultSeconds(),
+            hasNewFaults && !faultOptions.hasSeconds(tested.folder()),
             ScalableSetting.FAULT_INTERVAL,
             hasNewFaults && faultInterval == null);
     return isOpen.keySet().stream().filter(isOpen::get).collect(Collectors.toSet());

@@ -97,7 +97,6 @@ public final class TryCommand implements Subcommand {
     if (startSeconds != null) {
       SpecRules.requireStartSeconds(startSeconds);
     }
-    target.warnAboutFaultSeconds();
     List<String> arguments = spec.commandLine().getParseResult().originalArgs();
     return LabLauncher.runLocally(
         tried,

@@ -225,9 +225,11 @@ final class BadInputTest {
     assertThat(output.exitCode()).isEqualTo(254);
   }
 
-  @Test
-  void aCrashTestSaysThatItHasNoTimedFaults() {
-    assertThat(CommandOutput.of("crash-test", "--start=x", "--fault-seconds=3", "--part=9/1").err())
-        .contains("--fault-seconds has no effect on crash-test");
+  @ParameterizedTest
+  @CsvSource({"crash-test, --fault-seconds", "crash-test, --upgrade", "try, --upgrade-image"})
+  void aCommandWithoutTimedFaultsRefusesTheirOptions(String command, String option) {
+    CommandOutput output = CommandOutput.of(command, "--start=x", option + "=3");
+    assertThat(output.exitCode()).isEqualTo(254);
+    assertThat(output.err()).containsIgnoringCase("unknown option").contains(option);
   }
 }
