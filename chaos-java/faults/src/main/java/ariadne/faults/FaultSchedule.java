@@ -88,36 +88,15 @@ public record FaultSchedule(
   }
 
   /**
-   * Draws a schedule at the pace {@link FaultPace#SPACED}. Different kinds overlap, two faults of
-   * one kind never do.
+   * Draws a schedule, without the faults that a {@link FailoverPacer} times. Two faults of one kind
+   * never overlap.
    *
    * <p>The faults take the majority away one at a time, and leave one for most of the time, unless
    * the choices allow nothing else. Equal arguments give equal schedules.
    *
-   * @param nodes names of all nodes
+   * @param roles of all nodes; each role needs its majority
    * @param durationMillis all faults end before this time
    */
-  public static FaultSchedule of(
-      long seed,
-      List<NemesisChoice> choices,
-      FaultTiming timing,
-      List<String> nodes,
-      long durationMillis) {
-    return of(seed, FaultPace.SPACED, choices, timing, nodes, durationMillis);
-  }
-
-  /** The same at a given pace, without the faults that a {@link FailoverPacer} times. */
-  public static FaultSchedule of(
-      long seed,
-      FaultPace pace,
-      List<NemesisChoice> choices,
-      FaultTiming timing,
-      List<String> nodes,
-      long durationMillis) {
-    return of(seed, pace, choices, timing, NodeRoles.ofEqual(nodes), durationMillis);
-  }
-
-  /** The same for nodes with roles, each of which needs its majority. */
   public static FaultSchedule of(
       long seed,
       FaultPace pace,

@@ -19,7 +19,8 @@ class FaultScheduleTest {
       NemesisChoice.parse("partition,kill,pause,clock");
 
   private static FaultSchedule scheduleOfAMinute(long seed, List<NemesisChoice> choices) {
-    return FaultSchedule.of(seed, choices, TIMING, NODES, 60_000);
+    return FaultSchedule.of(
+        seed, FaultPace.SPACED, choices, TIMING, NodeRoles.ofEqual(NODES), 60_000);
   }
 
   private static List<ScheduledFault> ofKind(FaultSchedule schedule, FaultKind kind) {
@@ -50,7 +51,10 @@ class FaultScheduleTest {
       double sum = 0;
       for (long seed = 0; seed < 400; seed++) {
         List<Boolean> connected =
-            connectedByTenth(FaultSchedule.of(seed, FOUR_KINDS, timing, nodes, 60_000), nodes);
+            connectedByTenth(
+                FaultSchedule.of(
+                    seed, FaultPace.SPACED, FOUR_KINDS, timing, NodeRoles.ofEqual(nodes), 60_000),
+                nodes);
         double share = connected.stream().filter(now -> now).count() / 600.0;
         assertThat(share).as("seed " + seed).isGreaterThan(0.6);
         assertThat(longestAway(connected)).as("seed " + seed).isLessThanOrEqualTo(51);
@@ -105,10 +109,13 @@ class FaultScheduleTest {
       FaultTiming timing = FaultTiming.STANDARD;
       for (long seed = 0; seed < 99; seed++) {
         FaultSchedule often =
-            FaultSchedule.of(seed, FaultPace.STANDARD, choices, timing, one, 20_000);
+            FaultSchedule.of(
+                seed, FaultPace.STANDARD, choices, timing, NodeRoles.ofEqual(one), 20_000);
         assertThat(often.faults()).as("seed " + seed).hasSizeBetween(4, 14);
         assertThat(often.needsYoungDisks()).isEqualTo(shapes.endsWith("young"));
-        FaultSchedule before = FaultSchedule.of(seed, choices, timing, one, 20_000);
+        FaultSchedule before =
+            FaultSchedule.of(
+                seed, FaultPace.SPACED, choices, timing, NodeRoles.ofEqual(one), 20_000);
         assertThat(before.faults()).hasSizeLessThan(4);
       }
     }
@@ -121,9 +128,23 @@ class FaultScheduleTest {
     int huntedFaults = 0;
     for (long seed = 0; seed < 100; seed++) {
       faults +=
-          FaultSchedule.of(seed, choices, FaultTiming.STANDARD, NODES, 60_000).faults().size();
+          FaultSchedule.of(
+                  seed,
+                  FaultPace.SPACED,
+                  choices,
+                  FaultTiming.STANDARD,
+                  NodeRoles.ofEqual(NODES),
+                  60_000)
+              .faults()
+              .size();
       FaultSchedule hunted =
-          FaultSchedule.of(seed, FaultPace.DENSE, choices, FaultTiming.STANDARD, NODES, 60_000);
+          FaultSchedule.of(
+              seed,
+              FaultPace.DENSE,
+              choices,
+              FaultTiming.STANDARD,
+              NodeRoles.ofEqual(NODES),
+              60_000);
       huntedFaults += hunted.faults().size();
       hunted.faults().stream()
           .filter(fault -> fault.endMillis() < 60_000)
@@ -188,7 +209,13 @@ class FaultScheduleTest {
       List<String> nodes = Nodes.named(size);
       for (long seed = 0; seed < 100; seed++) {
         Set<String> damaged = new HashSet<>();
-        FaultSchedule.of(seed, NemesisChoice.parse("corruption"), TIMING, nodes, 60_000)
+        FaultSchedule.of(
+                seed,
+                FaultPace.SPACED,
+                NemesisChoice.parse("corruption"),
+                TIMING,
+                NodeRoles.ofEqual(nodes),
+                60_000)
             .faults()
             .forEach(fault -> damaged.addAll(fault.resolve(nodes, List.of("n1")).nodes()));
         assertThat(damaged).isNotEmpty().hasSizeLessThanOrEqualTo((size - 1) / 2);
@@ -214,10 +241,20 @@ class FaultScheduleTest {
   @Test
   void aShortRunHasFaultsToo() {
     assertThat(
-            FaultSchedule.of(1, FOUR_KINDS, new FaultTiming(600, 1200, 600, 1600), NODES, 10_000)
+            FaultSchedule.of(
+                    1,
+                    FaultPace.SPACED,
+                    FOUR_KINDS,
+                    new FaultTiming(600, 1200, 600, 1600),
+                    NodeRoles.ofEqual(NODES),
+                    10_000)
                 .faults())
         .hasSizeGreaterThan(12);
-    assertThat(FaultSchedule.of(1, FOUR_KINDS, TIMING, NODES, 1000).faults()).isEmpty();
+    assertThat(
+            FaultSchedule.of(
+                    1, FaultPace.SPACED, FOUR_KINDS, TIMING, NodeRoles.ofEqual(NODES), 1000)
+                .faults())
+        .isEmpty();
   }
 
   /** With the timing of the lab, and that of a database whose faults last longer. */
@@ -238,7 +275,9 @@ class FaultScheduleTest {
 
   private static Set<FaultKind> kinds(
       long seed, List<NemesisChoice> choices, FaultTiming timing, long durationMillis) {
-    return FaultSchedule.of(seed, choices, timing, NODES, durationMillis).kinds();
+    return FaultSchedule.of(
+            seed, FaultPace.SPACED, choices, timing, NodeRoles.ofEqual(NODES), durationMillis)
+        .kinds();
   }
 
   @Tag("slow")
@@ -319,7 +358,12 @@ class FaultScheduleTest {
         }
         assertThat(
                 FaultSchedule.of(
-                        1, pace, NemesisChoice.parse(kind), TIMING, two, Scale.rounds(60_000))
+                        1,
+                        pace,
+                        NemesisChoice.parse(kind),
+                        TIMING,
+                        NodeRoles.ofEqual(two),
+                        Scale.rounds(60_000))
                     .faults())
             .as("%s, %s", kind, pace)
             .isNotEmpty()

@@ -57,7 +57,9 @@ final class RepeatedScheduleTest {
       for (int seed = 1; seed <= SEEDS; seed++) {
         FaultTiming timing =
             seed % 2 == 0 ? new FaultTiming(3000, 6000, 3000, 8000) : FaultTiming.STANDARD;
-        FaultSchedule schedule = FaultSchedule.of(seed, choices, timing, nodes, 30_000);
+        FaultSchedule schedule =
+            FaultSchedule.of(
+                seed, FaultPace.SPACED, choices, timing, NodeRoles.ofEqual(nodes), 30_000);
         List<String> leaders = seed % 3 == 0 ? List.of() : List.of(nodes.getLast());
         String text = schedule.text(nodes, leaders);
         digest.update(text.getBytes(StandardCharsets.UTF_8));

@@ -230,7 +230,13 @@ final class ScheduleParserTest {
     for (long seed = 0; seed < Scale.rounds(60); seed++) {
       StringBuilder text = new StringBuilder(FaultSchedule.FIRST_LINE + "\n");
       FaultSchedule drawn =
-          FaultSchedule.of(seed, all, FaultTiming.STANDARD, Nodes.named(5), 10_000);
+          FaultSchedule.of(
+              seed,
+              FaultPace.SPACED,
+              all,
+              FaultTiming.STANDARD,
+              NodeRoles.ofEqual(Nodes.named(5)),
+              10_000);
       drawn
           .faults()
           .forEach(

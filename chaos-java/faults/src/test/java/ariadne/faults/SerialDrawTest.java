@@ -14,7 +14,8 @@ final class SerialDrawTest {
       NemesisChoice.parse("partition,kill,pause,clock:jump+drift,power,disk");
 
   private static List<ScheduledFault> round(long seed, long millis) {
-    return FaultSchedule.of(seed, FaultPace.SERIAL, CHOICES, FaultTiming.STANDARD, NODES, millis)
+    return FaultSchedule.of(
+            seed, FaultPace.SERIAL, CHOICES, FaultTiming.STANDARD, NodeRoles.ofEqual(NODES), millis)
         .faults();
   }
 
@@ -58,10 +59,24 @@ final class SerialDrawTest {
   @Test
   void aPaceCanBeChosenForAnySeed() {
     assertThat(
-            FaultSchedule.of(5, FaultPace.DENSE, CHOICES, FaultTiming.STANDARD, NODES, 60_000)
+            FaultSchedule.of(
+                    5,
+                    FaultPace.DENSE,
+                    CHOICES,
+                    FaultTiming.STANDARD,
+                    NodeRoles.ofEqual(NODES),
+                    60_000)
                 .faults())
         .hasSizeGreaterThan(
-            FaultSchedule.of(5, CHOICES, FaultTiming.STANDARD, NODES, 60_000).faults().size());
+            FaultSchedule.of(
+                    5,
+                    FaultPace.SPACED,
+                    CHOICES,
+                    FaultTiming.STANDARD,
+                    NodeRoles.ofEqual(NODES),
+                    60_000)
+                .faults()
+                .size());
   }
 
   @Test

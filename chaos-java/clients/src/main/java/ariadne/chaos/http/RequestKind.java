@@ -30,6 +30,6 @@ sealed interface RequestKind permits RequestTemplate, CommandTemplate {
 
   /** For people. */
   default String text(RequestValues values) {
-    return values.fill(source(), RequestValues.PLACEHOLDER, text -> text);
+    return values.fill(source(), text -> text);
   }
 }

@@ -76,11 +76,11 @@ record RequestTemplate(String method, String path, String body) implements Reque
   }
 
   String path(RequestValues values) {
-    return values.fill(path, PLACEHOLDER, RequestTemplate::encoded);
+    return values.fill(path, RequestTemplate::encoded);
   }
 
   String body(RequestValues values) {
-    return values.fill(body, PLACEHOLDER, isForm() ? RequestTemplate::encoded : text -> text);
+    return values.fill(body, isForm() ? RequestTemplate::encoded : text -> text);
   }
 
   private static String encoded(String text) {

@@ -20,9 +20,6 @@ record RequestValues(
   static final Pattern PLACEHOLDER =
       Pattern.compile("\\{(key|old|value|version|lab:client|lab:seq)(:base64)?}");
 
-  /** Only these are replaced in headers, where older templates may have the others as text. */
-  static final Pattern ID = Pattern.compile("\\{(lab:client|lab:seq)(:base64)?}");
-
   static final String SEQUENCE = "{lab:seq";
 
   RequestValues(String key, String old, String value, String version) {
@@ -37,7 +34,7 @@ record RequestValues(
     return new RequestValues(key, old, value, version, newClient, newSequence);
   }
 
-  /** The value of a match of {@link #PLACEHOLDER} or {@link #ID}. */
+  /** The value of a match of {@link #PLACEHOLDER}. */
   String of(MatchResult placeholder) {
     String text =
         switch (placeholder.group(1)) {
@@ -53,8 +50,8 @@ record RequestValues(
         : Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  String fill(String text, Pattern placeholders, UnaryOperator<String> encoding) {
-    return placeholders
+  String fill(String text, UnaryOperator<String> encoding) {
+    return PLACEHOLDER
         .matcher(text)
         .replaceAll(found -> Matcher.quoteReplacement(encoding.apply(of(found))));
   }

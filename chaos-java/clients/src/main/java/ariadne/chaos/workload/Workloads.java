@@ -54,7 +54,7 @@ public final class Workloads {
   /** The setting for transactions that update their keys in ascending order. */
   public static final String SORTED = "sorted";
 
-  /** Older client programs may fail on the operations of a feed, so it has to be named. */
+  /** A feed needs operations that few clients have, so it has to be named. */
   private static final List<String> OF_ANY =
       NAMES.stream().filter(name -> !name.equals("feed")).toList();
 

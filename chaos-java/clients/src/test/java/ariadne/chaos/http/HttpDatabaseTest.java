@@ -404,13 +404,13 @@ final class HttpDatabaseTest {
   }
 
   @Test
-  void idsAreFilledInPathsAndHeaders() throws InterruptedException {
+  void placeholdersAreFilledInPathsAndHeaders() throws InterruptedException {
     Database client =
         calibrated(
             "--write=PUT /{key}?n={lab:seq} {value}", "--header=Authorization: {lab:client} {key}");
     client.put("k", "1");
     String first = store.request;
-    assertThat(first).matches("PUT /k\\?n=\\d+ 1, .*, \\d{10} \\{key}");
+    assertThat(first).matches("PUT /k\\?n=\\d+ 1, .*, \\d{10} k");
     client.put("k", "1");
     assertThat(store.request).isNotEqualTo(first).endsWith(first.substring(first.indexOf(" 1,")));
   }

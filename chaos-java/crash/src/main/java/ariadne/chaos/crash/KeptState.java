@@ -32,7 +32,7 @@ public record KeptState(
 
   private static final String PRINTED = "printed.txt";
 
-  /** Format 1 has no deletes and no output. It is still written for such states. */
+  /** Format 1 has no deletes and no output. */
   private static final long FORMAT = 2;
 
   private static final int MOST_WRITES = CrashWorkload.PROBE;
@@ -48,7 +48,7 @@ public record KeptState(
     }
     KeptState kept =
         new KeptState(
-            workload.deletes() || output.isPresent() ? FORMAT : 1,
+            FORMAT,
             workload,
             ledger.with(Optional.empty()),
             image.owners(),

@@ -38,9 +38,6 @@ final class DeployedProgram implements RemoteProgram {
   private static final String HOME = "/var/lib/ariadne/lab";
   private static final String LOG = "/var/log/ariadne/lab.log";
 
-  /** Releases before 0.6.0 appended their settings to the deployed config, below this line. */
-  private static final String OLD_MARKER = "^# For a test that runs; it takes this away.$";
-
   private static final long FORMAT_TIMEOUT_MILLIS = 60_000;
 
   private final SshMachine machine;
@@ -328,9 +325,8 @@ final class DeployedProgram implements RemoteProgram {
             rm -f /etc/ariadne/$test.properties
         done
         rm -f /etc/ariadne/lab.env
-        ! grep -qs '%2$s' %3$s || sed -i '/%2$s/,$d' %3$s
         """
-            .formatted(DROP_INS, OLD_MARKER, Deployment.CONFIG);
+            .formatted(DROP_INS);
     String start =
         """
         for directory in %s %s; do

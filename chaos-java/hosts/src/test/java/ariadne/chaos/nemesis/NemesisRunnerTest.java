@@ -11,10 +11,12 @@ import ariadne.faults.CutDirection;
 import ariadne.faults.DrawnFault;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultLimits;
+import ariadne.faults.FaultPace;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.FaultTiming;
 import ariadne.faults.KillFault;
 import ariadne.faults.NemesisChoice;
+import ariadne.faults.NodeRoles;
 import ariadne.faults.ScheduledFault;
 import ariadne.testing.Scale;
 import java.util.ArrayList;
@@ -98,9 +100,10 @@ class NemesisRunnerTest {
       FaultSchedule schedule =
           FaultSchedule.of(
               seed,
+              FaultPace.SPACED,
               NemesisChoice.parse("partition,kill,pause,clock,delay,loss"),
               FaultTiming.STANDARD,
-              lab.nodes(),
+              NodeRoles.ofEqual(lab.nodes()),
               60_000);
       started.clear();
       ended.clear();
@@ -451,7 +454,12 @@ class NemesisRunnerTest {
     lab.capabilities.put(FaultKind.DELAY, new FaultCapability.Unavailable("no netem"));
     FaultSchedule schedule =
         FaultSchedule.of(
-            1, NemesisChoice.parse("kill,delay"), FaultTiming.STANDARD, lab.nodes(), 60_000);
+            1,
+            FaultPace.SPACED,
+            NemesisChoice.parse("kill,delay"),
+            FaultTiming.STANDARD,
+            NodeRoles.ofEqual(lab.nodes()),
+            60_000);
     assertThatThrownBy(
             () ->
                 new NemesisRunner(

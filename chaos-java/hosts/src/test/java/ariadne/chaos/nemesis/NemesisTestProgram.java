@@ -9,9 +9,11 @@ import ariadne.chaos.local.OwnNamespaces;
 import ariadne.chaos.network.NetworkNamespaces;
 import ariadne.faults.FaultKind;
 import ariadne.faults.FaultLimits;
+import ariadne.faults.FaultPace;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.FaultTiming;
 import ariadne.faults.NemesisChoice;
+import ariadne.faults.NodeRoles;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
@@ -48,9 +50,10 @@ final class NemesisTestProgram {
     FaultSchedule schedule =
         FaultSchedule.of(
             seed,
+            FaultPace.SPACED,
             NemesisChoice.parse(kinds),
             new FaultTiming(600, 1200, 600, 1600),
-            lab.nodes(),
+            NodeRoles.ofEqual(lab.nodes()),
             DURATION_MILLIS);
     Random random = new Random(seed);
     Map<FaultKind, Integer> counts = new EnumMap<>(FaultKind.class);

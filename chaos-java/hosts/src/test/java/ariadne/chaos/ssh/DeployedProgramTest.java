@@ -182,15 +182,6 @@ final class DeployedProgramTest {
   }
 
   @Test
-  void theSettingsOfAnOlderLabAreRemoved() throws IOException {
-    Path config = root.resolve("etc/ariadne/node.properties");
-    Files.writeString(
-        config, deployed.get(config) + "# For a test that runs; it takes this away.\na=1\n");
-    removeLeftovers();
-    assertThat(files()).isEqualTo(deployed);
-  }
-
-  @Test
   void theOwnersDirectoryAndStoppedNodeAreNoLeftovers() throws IOException {
     write("var/lib/ariadne/lab/log", "blocks");
     Files.delete(root.resolve("running"));

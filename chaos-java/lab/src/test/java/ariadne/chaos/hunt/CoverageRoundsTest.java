@@ -6,6 +6,7 @@ import ariadne.faults.FaultPace;
 import ariadne.faults.FaultSchedule;
 import ariadne.faults.FaultTiming;
 import ariadne.faults.NemesisChoice;
+import ariadne.faults.NodeRoles;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -43,7 +44,12 @@ final class CoverageRoundsTest {
     for (int i = 0; i < 2; i++) {
       List<NemesisChoice> choices = NemesisChoice.parse(String.join(",", next(rounds)));
       FaultSchedule.of(
-              0, FaultPace.SERIAL, choices, FaultTiming.STANDARD, List.of("n1", "n2", "n3"), 30_000)
+              0,
+              FaultPace.SERIAL,
+              choices,
+              FaultTiming.STANDARD,
+              NodeRoles.ofEqual(List.of("n1", "n2", "n3")),
+              30_000)
           .kinds()
           .forEach(kind -> effective.add(kind.label()));
     }
