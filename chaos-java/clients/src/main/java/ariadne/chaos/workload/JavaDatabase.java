@@ -40,12 +40,6 @@ public final class JavaDatabase implements Database {
   /**
    * @param node the name of the node that the client uses
    * @param address HOST:PORT of that node
-   */
-  public JavaDatabase(TestedStore store, String node, String address) {
-    this(store, node, address, ANSWER_MILLIS);
-  }
-
-  /**
    * @param answerMillis how long the client may take for an answer
    */
   public JavaDatabase(TestedStore store, String node, String address, long answerMillis) {

@@ -58,7 +58,8 @@ final class JavaDatabaseTest {
           }
         },
         "n1",
-        "10.0.0.1:80");
+        "10.0.0.1:80",
+        JavaDatabase.ANSWER_MILLIS);
   }
 
   @Test

@@ -69,11 +69,6 @@ public final class WholeTest {
   /** The failure that was proved first. It is the verdict if the run is cut short. */
   private final AtomicReference<StoredFinding> proof = new AtomicReference<>();
 
-  /** A test that prints its progress and its verdict to {@code output}. */
-  public WholeTest(TestSpec plan, TestOutput output) {
-    this(plan, new VerdictPrinter(output, false), directory -> {});
-  }
-
   /**
    * @param listener gets the directory when it has results, even those of a failure
    */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.TestFixture;
+import ariadne.chaos.lab.DataDisks;
 import ariadne.chaos.local.LocalLabChoice;
 import ariadne.chaos.page.CounterexampleOperations;
 import ariadne.chaos.plan.TestSpec;
@@ -299,8 +300,9 @@ final class StoredFilesTest {
     TestSpec plan = TestFixture.plan("register", 3, 5, 100, 2, List.of(), file, Contract.NONE);
     assertThatThrownBy(
             () ->
-                new WholeTest(plan, TestOutput.plain(System.out))
-                    .run(LocalLabChoice.of("proxy").factory(null), null))
+                new WholeTest(
+                        plan, new VerdictPrinter(TestOutput.plain(System.out), false), stored -> {})
+                    .run(LocalLabChoice.of("proxy").factory(null, DataDisks.ORDINARY), null))
         .isInstanceOf(BadInput.class)
         .hasMessage(
             "the store can't be written: "
@@ -320,7 +322,7 @@ final class StoredFilesTest {
     }
     Files.write(directory.file("n1/node.log"), List.of(log));
     TestFiles files = new TestFiles(TestFixture.PLAN, directory);
-    files.write(now, LocalLabChoice.of("proxy").factory(null));
+    files.write(now, LocalLabChoice.of("proxy").factory(null, DataDisks.ORDINARY));
     JudgedTest judged = run.result(directory.path());
     new JournalFile(directory.path(), judged.recorded().journal(), index -> judged.recorded().ops())
         .end();

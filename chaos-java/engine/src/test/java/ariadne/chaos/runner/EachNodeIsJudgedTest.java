@@ -18,6 +18,7 @@ import ariadne.chaos.plan.TestTempo;
 import ariadne.chaos.plan.TestedProgram;
 import ariadne.chaos.results.JournalFile;
 import ariadne.chaos.results.RunResult;
+import ariadne.chaos.results.VerdictPrinter;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.tested.TestedStore.StoreClient;
 import ariadne.chaos.verdict.Contract;
@@ -80,7 +81,7 @@ final class EachNodeIsJudgedTest {
     TestOutput output =
         TestOutput.plain(
             new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8));
-    return new WholeTest(plan, output)
+    return new WholeTest(plan, new VerdictPrinter(output, false), stored -> {})
         .run(
             new LabFactory("memory", "a test", (names, id, path, blocks) -> nodes),
             (lab, asked, events) ->

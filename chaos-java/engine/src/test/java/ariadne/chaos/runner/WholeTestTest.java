@@ -11,6 +11,7 @@ import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabFactory;
 import ariadne.chaos.nemesis.RecordingLab;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.results.VerdictPrinter;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.workload.Database;
@@ -81,7 +82,7 @@ final class WholeTestTest {
             new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8));
     assertThatThrownBy(
             () ->
-                new WholeTest(plan, output)
+                new WholeTest(plan, new VerdictPrinter(output, false), stored -> {})
                     .run(
                         new LabFactory(
                             "recording", "a test", (nodes, id, directory, blocks) -> lab),

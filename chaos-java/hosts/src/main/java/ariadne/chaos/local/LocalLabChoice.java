@@ -66,11 +66,6 @@ public record LocalLabChoice(String lab, String reason) {
         : of(wanted);
   }
 
-  /** A factory for labs whose nodes run this program, on the disks of this machine. */
-  public LabFactory factory(NodeProgram program) {
-    return factory(program, DataDisks.ORDINARY);
-  }
-
   /**
    * A factory for labs whose nodes run this program.
    *

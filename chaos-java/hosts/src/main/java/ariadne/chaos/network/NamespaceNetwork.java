@@ -146,13 +146,6 @@ public final class NamespaceNetwork implements LocalNetwork {
   /** Why nodes get no PID namespaces; empty if they do. */
   private final String withoutPids;
 
-  /**
-   * @param port at which every node listens
-   */
-  public NamespaceNetwork(List<String> nodes, OptionalInt port) {
-    this(nodes, node -> port, LocalhostPorts.NONE);
-  }
-
   /** The ports on localhost, if there are any, replace the nodes' own ports. */
   public NamespaceNetwork(
       List<String> nodes, Function<String, OptionalInt> portOfNode, LocalhostPorts ports) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.chaos.lab.FaultCapability;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabSettings;
+import ariadne.chaos.lab.LocalhostPorts;
 import ariadne.chaos.lab.SystemTool;
 import ariadne.chaos.nemesis.OverlapCheck;
 import ariadne.chaos.nemesis.OverlapCheck.LinkState;
@@ -34,7 +35,8 @@ final class NamespaceOverlapProgram {
 
   static void run() {
     try (NamespaceNetwork network =
-        new NamespaceNetwork(LabSettings.nodeNames(3), OptionalInt.empty())) {
+        new NamespaceNetwork(
+            LabSettings.nodeNames(3), node -> OptionalInt.empty(), LocalhostPorts.NONE)) {
       FaultCapability loss = network.capabilities().get(FaultKind.LOSS);
       if (loss instanceof FaultCapability.Unavailable unavailable) {
         System.out.println(LocalLabTest.LEFT_OUT + "loss of packets: " + unavailable.reason());

@@ -106,7 +106,7 @@ final class EveryNoteTest {
             .resolve();
     TestOutput output = TestOutput.plain(new PrintStream(printed, true, StandardCharsets.UTF_8));
     NOTES.forEach(output::keep);
-    WholeTest test = new WholeTest(plan, output);
+    WholeTest test = new WholeTest(plan, new VerdictPrinter(output, false), stored -> {});
     TargetNodes target = new TargetNodes(plan.target());
     test.run(
         LocalLabChoice.of("proxy").factory(target.program(), DataDisks.ORDINARY),
