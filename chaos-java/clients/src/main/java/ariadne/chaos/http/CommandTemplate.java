@@ -30,6 +30,7 @@ record CommandTemplate(
   /** Throws {@link BadInput} if the command is empty, or its placeholders cannot be filled. */
   static CommandTemplate parse(String source, Path directory) {
     BadInput.require(!source.isBlank(), "a request needs a command, as in kvctl get {key}");
+    CurlHome.requireVisibleErrors(source);
     return new CommandParser(source).parse(directory);
   }
 

@@ -1,5 +1,6 @@
 package ariadne.chaos.http;
 
+import ariadne.command.BadInput;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +18,23 @@ record CurlHome(Path folder) implements AutoCloseable {
   private static final String CONFIG = ".curlrc";
   private static final String HEADERS = "headers";
   private static final Pattern STATUS_LINE = Pattern.compile("(?m)^HTTP/[\\d.]+ (\\d{3})\\b");
+
+  /** A curl that ignores this configuration, or that does not get the lab's environment. */
+  private static final Pattern UNOBSERVED =
+      Pattern.compile(
+          "\\bcurl\\s+(-q|--disable\\s)|\\bcurl\\s[^|;&\\n]*(?<=\\s)(-[a-zA-Z]*D|--dump-header)"
+              + "|\\b(ssh|sudo|env -i|(docker|podman|kubectl) exec)\\s[^|;&\\n]*\\bcurl\\s");
+
+  private static final Pattern FAILS =
+      Pattern.compile("(?s)\\bcurl\\b.*\\s(-[a-zA-Z]*f[a-zA-Z]*|--fail|--fail-with-body)\\s");
+
+  /** Refuses a command whose HTTP errors would reach neither this record nor its exit code. */
+  static void requireVisibleErrors(String command) {
+    BadInput.require(
+        !UNOBSERVED.matcher(command).find() || FAILS.matcher(command + " ").find(),
+        "\"%s\": the lab can't see the HTTP status of this curl; add -fsS to it"
+            .formatted(command));
+  }
 
   static CurlHome create() throws IOException {
     return new CurlHome(Files.createTempDirectory("ariadne-curl").toAbsolutePath());

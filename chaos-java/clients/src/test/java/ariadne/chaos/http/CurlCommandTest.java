@@ -1,6 +1,7 @@
 package ariadne.chaos.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.chaos.clients.ClientKind;
 import ariadne.chaos.clients.ClientSite;
@@ -64,6 +65,14 @@ class CurlCommandTest {
         assertThat(client.get("k").status()).as(error).isEqualTo(ReplyStatus.FAILED);
       }
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"curl -qs", "/usr/bin/curl -sD /dev/null", "docker exec db curl -s"})
+  void aCurlWhoseStatusIsUnknownMustFailByItself(String command) {
+    assertThatThrownBy(() -> CommandTemplate.parse(command + " db/{key}", dir))
+        .hasMessageEndingWith("add -fsS to it");
+    assertThat(CommandTemplate.parse(command + " -fsS db/{key}", dir).has("key")).isTrue();
   }
 
   @Test
