@@ -115,7 +115,7 @@ final class AnswerShape {
     }
     features(
             new HttpAnswer(
-                answer.status(), Secrets.mask(answer.body()), answer.request(), Map.of()))
+                answer.status(), Secrets.mask(answer.abridged()), answer.request(), Map.of()))
         .forEach(
             (place, it) -> {
               boolean isId = !it.masked.matches("0|key") && VaryingToken.looksLikeOne(it.token);
@@ -150,7 +150,7 @@ final class AnswerShape {
     String key = answer.request().key();
     String body =
         QUOTED_BASE64
-            .matcher(answer.body())
+            .matcher(answer.abridged())
             .replaceAll(it -> Matcher.quoteReplacement(decodedIfData(it.group(), key)));
     body = ELEMENTS.matcher(body).replaceAll("1");
     for (String value : List.of(answer.request().value(), answer.request().old())) {

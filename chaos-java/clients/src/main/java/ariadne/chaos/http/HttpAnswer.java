@@ -23,6 +23,10 @@ record HttpAnswer(
     Map<String, String> headers,
     boolean isOfCommand) {
   private static final int SHOWN_CHARS = 200;
+
+  /** Of an error page, far more than the words that its {@link AnswerShape} has. */
+  private static final int PAGE_CHARS = 4_000;
+
   private static final Pattern SPACES = Pattern.compile("[\\s\\p{Cc}]+");
 
   HttpAnswer(int status, String body, RequestValues request, Map<String, String> headers) {
@@ -54,9 +58,16 @@ record HttpAnswer(
         .map(Object::toString);
   }
 
+  /** The body, but only the start of an error page that is no JSON. */
+  String abridged() {
+    return isSuccess() || body.length() <= PAGE_CHARS || JsonValues.isJson(body)
+        ? body
+        : body.substring(0, PAGE_CHARS);
+  }
+
   /** The texts of the body, without the names of JSON fields and without the key. */
   String texts() {
-    return leaves(body).values().stream()
+    return leaves(abridged()).values().stream()
         .filter(String.class::isInstance)
         .map(text -> text.toString().replace(request.key(), ""))
         .collect(Collectors.joining(" "));

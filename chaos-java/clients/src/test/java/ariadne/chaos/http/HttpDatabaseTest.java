@@ -312,6 +312,21 @@ final class HttpDatabaseTest {
     }
   }
 
+  @Test
+  void ofAnErrorPageOnlyTheStartCountsButEveryFieldOfJsonDoes() {
+    RequestValues request = new RequestValues("k", "", "");
+    String filler = "word ".repeat(10_000);
+    AnswerShape page =
+        new AnswerShape(List.of(new HttpAnswer(500, "gone " + filler, request, Map.of())));
+    assertThat(page.fits(new HttpAnswer(500, "gone " + filler + "x", request, Map.of()))).isTrue();
+    assertThat(page.fits(new HttpAnswer(500, "busy " + filler, request, Map.of()))).isFalse();
+    String json = "{\"trace\":\"" + filler + "\",\"error\":\"%s\"}";
+    assertThat(
+            new AnswerShape(List.of(new HttpAnswer(500, json.formatted("gone"), request, Map.of())))
+                .fits(new HttpAnswer(500, json.formatted("busy"), request, Map.of())))
+        .isFalse();
+  }
+
   /** Such an answer ends with its connection, so half of it looks like a whole one. */
   @ParameterizedTest
   @CsvSource({"0, OK", "1, FAILED"})
