@@ -12,6 +12,7 @@ import java.util.function.LongSupplier;
  *     checker itself
  * @param minOkPerKind how many operations of each kind must have succeeded. With fewer, a history
  *     is unknown instead of valid: a test in which nothing succeeds proves nothing
+ * @param nothingToCheck why a history without a violation proves nothing; empty if it does
  * @param chains the log of each node, to compare with each other and with the history; may be empty
  * @param threads how many keys are searched at once
  * @param clockNanos a monotonic clock, in nanoseconds
@@ -19,6 +20,7 @@ import java.util.function.LongSupplier;
 public record CheckOptions(
     boolean crossCheck,
     long minOkPerKind,
+    String nothingToCheck,
     List<NodeChain> chains,
     int threads,
     LongSupplier clockNanos) {
@@ -26,7 +28,7 @@ public record CheckOptions(
   /** Made once, since to count the processors can take as long as to check a short history. */
   private static final CheckOptions STANDARD =
       new CheckOptions(
-          false, 0, List.of(), Runtime.getRuntime().availableProcessors(), System::nanoTime);
+          false, 0, "", List.of(), Runtime.getRuntime().availableProcessors(), System::nanoTime);
 
   /** No cross-check, no least number of successes, no chains, one thread per processor. */
   public static CheckOptions standard() {
@@ -35,21 +37,26 @@ public record CheckOptions(
 
   /** A copy that also runs zones (or set order) when the witness has passed. */
   public CheckOptions withCrossCheck() {
-    return new CheckOptions(true, minOkPerKind, chains, threads, clockNanos);
+    return new CheckOptions(true, minOkPerKind, nothingToCheck, chains, threads, clockNanos);
   }
 
   /** A copy that also checks the nodes' chains and looks up acknowledged updates in them. */
   public CheckOptions withChains(List<NodeChain> nodes) {
-    return new CheckOptions(crossCheck, minOkPerKind, List.copyOf(nodes), threads, clockNanos);
+    return new CheckOptions(
+        crossCheck, minOkPerKind, nothingToCheck, List.copyOf(nodes), threads, clockNanos);
   }
 
   /** A copy that asks for at least {@code count} successful operations of each kind. */
   public CheckOptions withMinOkPerKind(long count) {
-    return new CheckOptions(crossCheck, count, chains, threads, clockNanos);
+    return new CheckOptions(crossCheck, count, nothingToCheck, chains, threads, clockNanos);
   }
 
   /** A copy with another clock. */
   public CheckOptions withClock(LongSupplier clock) {
-    return new CheckOptions(crossCheck, minOkPerKind, chains, threads, clock);
+    return new CheckOptions(crossCheck, minOkPerKind, nothingToCheck, chains, threads, clock);
+  }
+
+  CheckOptions withNothingToCheck(String reason) {
+    return new CheckOptions(crossCheck, minOkPerKind, reason, chains, threads, clockNanos);
   }
 }

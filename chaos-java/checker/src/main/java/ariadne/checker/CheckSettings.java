@@ -129,11 +129,13 @@ public record CheckSettings(
     }
   }
 
-  /** Adds to the options that a history without any answer, or any to a read, proves nothing. */
+  /** Adds to the options that a history proves nothing unless reads and updates succeeded. */
   public CheckOptions options(History history, CheckOptions options) {
     OperationCounts counts = OperationCounts.of(history);
     OperationCounts.Count reads = counts.byF().get("read");
     boolean sawNothing = !nilUnknown && reads != null && reads.ok() == 0;
-    return options.withMinOkPerKind(sawNothing || counts.all().ok() == 0 ? 1 : 0);
+    return options
+        .withMinOkPerKind(sawNothing || counts.all().ok() == 0 ? 1 : 0)
+        .withNothingToCheck(hasOwnModel() ? "" : Accesses.nothingToCheck(history));
   }
 }

@@ -671,6 +671,6 @@ public final class Checker {
     if (!findings.isEmpty()) {
       return new Verdict.Invalid(Counterexample.ofNodes(findings.get(0).sentence()));
     }
-    return stats.enough(linearizability, options.minOkPerKind());
+    return stats.enough(linearizability, options);
   }
 }

@@ -24,7 +24,8 @@ record CountUnits(History history, String remark) {
     int decimals =
         history.ops().stream()
             .filter(op -> op.byClient() && UPDATES.contains(op.f()))
-            .mapToInt(op -> op.value() instanceof Double amount ? decimals(amount) : 0)
+            .mapToInt(
+                op -> op.value() instanceof Number amount ? decimals(amount.doubleValue()) : 0)
             .max()
             .orElse(0);
     if (decimals == 0 || decimals > MAX_DECIMALS) {
@@ -39,8 +40,8 @@ record CountUnits(History history, String remark) {
         history.withOps(ops), "Counted in units of " + unit + ", since fractions were added.");
   }
 
-  private static int decimals(Double amount) {
-    return Double.isFinite(amount)
+  private static int decimals(double amount) {
+    return Double.isFinite(amount) && amount != Math.rint(amount)
         ? new BigDecimal(amount).round(Rounding.DIGITS).stripTrailingZeros().scale()
         : 0;
   }

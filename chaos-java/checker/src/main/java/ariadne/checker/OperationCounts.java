@@ -51,8 +51,9 @@ public record OperationCounts(Count all, Map<String, Count> byF) {
   }
 
   /** The same verdict, or unknown if it is valid and too few operations succeeded. */
-  Verdict enough(Verdict verdict, long minOkPerKind) {
-    String tooFew = tooFewSuccesses(minOkPerKind);
+  Verdict enough(Verdict verdict, CheckOptions options) {
+    String tooFew = tooFewSuccesses(options.minOkPerKind());
+    tooFew = tooFew.isEmpty() ? options.nothingToCheck() : tooFew;
     return verdict instanceof Verdict.Valid && !tooFew.isEmpty()
         ? new Verdict.Unknown(tooFew)
         : verdict;
@@ -74,7 +75,6 @@ public record OperationCounts(Count all, Map<String, Count> byF) {
 
   /** Why too few operations succeeded for the verdict valid, as a clause; empty if enough did. */
   private String tooFewSuccesses(long minOkPerKind) {
-
     if (byF.isEmpty()) {
       return "no client did anything";
     }

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The result of a check in words, for the terminal and for the page.
@@ -36,10 +35,6 @@ public record ResultText(
    * What to do if the memory did not suffice. The command says instead how much this machine has.
    */
   public static final String MORE_MEMORY = "On the command line it gets more: ./ariadne check FILE";
-
-  /** Operations that change nothing, so that nobody asks whether they happened. */
-  private static final Set<String> READS =
-      Set.of("read", "count", "poll", "final-poll", "watch", "final-watch");
 
   /** All whole numbers below it are exact in floating point. */
   private static final long LARGEST_EXACT = 1L << 53;
@@ -88,6 +83,7 @@ public record ResultText(
     notes.addAll(report.remarks());
     LookAlikes.find(history).ifPresent(notes::add);
     List<CheckLine> checks = new ArrayList<>();
+    history.source().ifPresent(source -> checks.add(new CheckLine("history", "read", source, -1)));
     if (guessed) {
       String label = ((SequentialModel) model).label();
       checks.add(
@@ -103,7 +99,7 @@ public record ResultText(
                     check.summary(),
                     check.elapsedNanos() / 1e9))
         .forEach(checks::add);
-    return new ResultText(sentence(verdict), notes, counts(report, model), checks);
+    return new ResultText(sentence(verdict), notes, counts(report, history, model), checks);
   }
 
   private static String sentence(Verdict verdict) {
@@ -114,17 +110,17 @@ public record ResultText(
     };
   }
 
-  private static String counts(CheckerReport report, Model model) {
+  private static String counts(CheckerReport report, History history, Model model) {
     boolean transactions = model instanceof SequentialModel known && known.isTransactional();
     OperationCounts.Count all = report.stats().all();
+    long keys = transactions ? Accesses.keyCount(history) : report.keyCount();
     return String.format(
-        "%d %s%s%s: %d ok, %d failed, %d indeterminate",
+        "%d %s%s on %d key%s: %d ok, %d failed, %d indeterminate",
         all.total(),
         transactions ? "transaction" : "operation",
         all.total() == 1 ? "" : "s",
-        transactions
-            ? ""
-            : " on " + report.keyCount() + (report.keyCount() == 1 ? " key" : " keys"),
+        keys,
+        keys == 1 ? "" : "s",
         all.ok(),
         all.fail(),
         all.info());
@@ -134,7 +130,7 @@ public record ResultText(
   private static Optional<String> unclearFailure(History history, Object key) {
     return history.ops().stream()
         .filter(op -> op.byClient() && op.type() == OpType.FAIL && UnclearError.isOf(op.error()))
-        .filter(op -> !READS.contains(op.f()) && (key == null || key.equals(op.key())))
+        .filter(op -> !Accesses.isQuery(op.f()) && (key == null || key.equals(op.key())))
         .findFirst()
         .map(
             op ->

@@ -123,7 +123,7 @@ final class StepSearch {
     OperationCounts stats = OperationCounts.of(history);
     Verdict verdict = failures.isEmpty() ? new Verdict.Valid() : failures.getFirst().verdict();
     return new CheckerReport(
-        stats.enough(verdict, options.minOkPerKind()),
+        stats.enough(verdict, options),
         verdict,
         Stream.concat(
                 Stream.of(result),

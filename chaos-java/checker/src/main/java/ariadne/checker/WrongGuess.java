@@ -1,5 +1,7 @@
 package ariadne.checker;
 
+import static ariadne.checker.Accesses.steps;
+
 import ariadne.checker.edn.Keyword;
 import ariadne.checker.edn.Symbol;
 import ariadne.checker.history.BadHistoryException;
@@ -143,12 +145,6 @@ final class WrongGuess {
           default -> Stream.empty();
         };
     return values.filter(Objects::nonNull);
-  }
-
-  private static Stream<Step> steps(Op op) {
-    return op.value() instanceof List<?> forms
-        ? forms.stream().map(Step::of).filter(Objects::nonNull)
-        : Stream.empty();
   }
 
   /** Not {@code Stream.ofNullable}, which the page lacks. */

@@ -73,6 +73,7 @@ class ResultTextTest {
     }
     assertThat(judge(history.toString(), false).checks())
         .map(line -> line.outcome() + ": " + line.summary())
-        .containsExactly("failed: 2 of 3 keys are wrong", "passed: 1 of 1 key linearizable");
+        .containsExactly(
+            "read: h", "failed: 2 of 3 keys are wrong", "passed: 1 of 1 key linearizable");
   }
 }

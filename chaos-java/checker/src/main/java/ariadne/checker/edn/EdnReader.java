@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Reads EDN forms from a stream, one at a time, so that a large file needs little memory.
@@ -53,8 +54,16 @@ public final class EdnReader {
   /** Whether the last map outside of all others began with a string, so that it is JSON. */
   private boolean json;
 
+  private Function<String, Object> fractions = Double::valueOf;
+
   public EdnReader(Reader in) {
     this(in, 1 << 16);
+  }
+
+  /** A reader that converts the digits of each fraction by a function. */
+  public EdnReader(Reader in, Function<String, Object> fractions) {
+    this(in);
+    this.fractions = fractions;
   }
 
   EdnReader(Reader in, int bufferChars) {
@@ -368,7 +377,7 @@ public final class EdnReader {
       for (int i = 0; i < digits.length(); i++) {
         char c = digits.charAt(i);
         if (c == '.' || c == 'e' || c == 'E') {
-          return json ? jsonNumber(digits) : (Object) Double.valueOf(digits);
+          return json ? jsonNumber(digits) : fractions.apply(digits);
         }
       }
       if (digits.length() < 19) {
@@ -385,11 +394,11 @@ public final class EdnReader {
   }
 
   /** JSON has one kind of numbers: 3.0 and 3 are the same. */
-  private static Object jsonNumber(String digits) {
+  private Object jsonNumber(String digits) {
     BigDecimal number = new BigDecimal(digits).stripTrailingZeros();
     return number.scale() <= 0 && number.scale() > -MAX_OTHER_CHARS
         ? whole(number.toBigIntegerExact())
-        : (Object) Double.valueOf(digits);
+        : fractions.apply(digits);
   }
 
   /** Counts the digits before the exponent, without leading zeros. */

@@ -50,6 +50,7 @@ final class ClockOrder {
     ClockOrder order = new ClockOrder(entries);
     order.requireTimes(back);
     order.straighten();
+    entries.restarts = order.seams.stream().map(entries::line).toList();
     Entries apart = order.seams.isEmpty() ? null : order.apart();
     Entries sorted = order.sorted();
     sorted.apart = apart;

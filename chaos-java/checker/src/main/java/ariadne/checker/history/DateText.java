@@ -55,6 +55,9 @@ record DateText(long nanos, String clock) {
   /** Has each day that a date without a year can name. */
   private static final String ANY_YEAR = "2000";
 
+  /** A day of the year 2243, counted from 1970. Much later ones overflow as nanoseconds. */
+  private static final long LAST_DAY = 100_000;
+
   /** A pattern, and which of its groups are the year, the month and the day. */
   private record DateForm(Pattern pattern, int year, int month, int day) {
     DateForm(String date, String end, int year, int month, int day) {
@@ -98,6 +101,9 @@ record DateText(long nanos, String clock) {
           LocalDate.of(number(year), month(found.group(form.month)), number(found.group(form.day)))
               .toEpochDay();
     } catch (DateTimeException e) {
+      return null;
+    }
+    if (day < -1 || day > LAST_DAY) {
       return null;
     }
     String hours = found.group(10);

@@ -7,6 +7,10 @@ import java.util.List;
 /** The entries of a file on their way to a {@link History}, each with its line. */
 final class Entries {
   final String source;
+
+  /** The name of the file in its zip; null if there is no zip. */
+  String zipEntry;
+
   private final List<Op> ops = new ArrayList<>();
   private int[] lines = new int[64];
 
@@ -31,6 +35,9 @@ final class Entries {
   /** The same if what looks like a clock that was set back is the log of another client. */
   Entries apart;
 
+  /** The lines on which the time of a process starts again, as it does in another test. */
+  List<Integer> restarts = List.of();
+
   /** Why nobody can say that this reading is right; null if it needs no doubt. */
   BadHistoryException doubt;
 
@@ -49,9 +56,11 @@ final class Entries {
   Entries withoutOps() {
     Entries others = new Entries(source);
     others.remarks.addAll(remarks);
+    others.zipEntry = zipEntry;
     others.byTime = byTime;
     others.doubt = doubt;
     others.ignored = ignored;
+    others.restarts = restarts;
     return others;
   }
 

@@ -133,7 +133,6 @@ final class EntryForms {
   /** An entry that only says "it returned" has its outcome in other columns. */
   private Map<Keyword, Object> typed(Map<Keyword, Object> entry) {
     OpType type = type(entry.get(OpForm.TYPE));
-    entry.remove(EntryNames.START_HAS_UNIT);
     Object error = entry.get(OpForm.ERROR);
     boolean isMapped =
         RequestOutcome.isError(error)
@@ -188,7 +187,17 @@ final class EntryForms {
       remarkOnUnclearTexts();
       entries.ignored = names.columns.unexplained();
     }
-    forms.times.finish(entries);
+    if (!forms.times.finish(entries)
+        && kind == Kind.REQUESTS
+        && entries.ops().stream().anyMatch(op -> op.extra().containsKey(EntryNames.DURATION))) {
+      Keyword role =
+          names.columns.with(EntryNames.START).isPresent() ? EntryNames.START : EntryNames.END;
+      String column = names.columns.with(role).orElseThrow();
+      throw entries.bad(
+          0,
+          "the duration has a unit, but that of %s is not known%s"
+              .formatted(column, Requests.unitAdvice(column, role.name())));
+    }
     return kind == Kind.REQUESTS ? Requests.sorted(entries) : entries;
   }
 }

@@ -1,7 +1,6 @@
 package ariadne.checker.history;
 
 import ariadne.checker.edn.Keyword;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -21,12 +20,6 @@ final class EntryNames {
 
   /** The nanoseconds of the unit of {@link #DURATION}, if its name has one. */
   static final Keyword UNIT = Keyword.of("ariadne/unit");
-
-  /**
-   * Present if the name of {@link #START} or {@link #END} has a unit, so that it is now in
-   * nanoseconds.
-   */
-  static final Keyword START_HAS_UNIT = Keyword.of("ariadne/start-has-unit");
 
   static final Keyword STATUS = Keyword.of("status");
   static final Keyword RESULT = Keyword.of("result");
@@ -50,7 +43,9 @@ final class EntryNames {
     name(OpForm.TIME, "time timestamp ts datetime");
     name(OpForm.ERROR, "error err exception");
     name(OpForm.INDEX, "index");
-    name(START, "start started begin began begun call called invoke invoked invocation sent t0");
+    name(
+        START,
+        "start starts started begin began begun call called invoke invoked invocation sent t0");
     name(
         END,
         "end ended finish finished return returned complete completed completion received stop"
@@ -69,9 +64,6 @@ final class EntryNames {
   /** What may stand after the name of a time. */
   private static final List<String> ENDINGS =
       List.of("timestamp time at ts nanos micros millis seconds ns us ms s".split(" "));
-
-  /** Ten years, in nanoseconds. */
-  private static final long LONGEST_TEST = 315_360_000_000_000_000L;
 
   /** Of several cells with one role, the first of the earliest precedence gets it. */
   private enum Precedence {
@@ -198,11 +190,7 @@ final class EntryNames {
       plain.put(role, cell.value);
       plain.put(UNIT, attribute.unit > 0 ? attribute.unit : null);
     } else {
-      Object nanos = TIMES.contains(role) ? inNanos(attribute.unit, cell.value) : null;
-      plain.put(role, nanos == null ? cell.value : nanos);
-      if (nanos != null && (role.equals(START) || role.equals(END))) {
-        plain.put(START_HAS_UNIT, true);
-      }
+      plain.put(role, EntryTimes.WithUnit.of(cell.value, isTime(role) ? attribute.unit : 0));
     }
     columns.note(attribute.column, role);
   }
@@ -223,7 +211,7 @@ final class EntryNames {
               : outer != null
                   ? Precedence.NESTED
                   : isRole(name) ? Precedence.EXACT_NAME : Precedence.OTHER_NAME;
-      found = new Attribute(column, role, precedence, unit(name));
+      found = new Attribute(column, role, precedence, unit(mapping.withUnit(column, name)));
       if (cached.size() < LogColumns.MAX_COLUMNS) {
         cached.put(column, found);
       }
@@ -250,17 +238,6 @@ final class EntryNames {
         .map(Attribute::column)
         .filter(column -> letters(column).contains("response"))
         .findFirst();
-  }
-
-  /** Null if it stays as it is: without a unit, or as a time since 1970, which shows its unit. */
-  private static Long inNanos(long unit, Object time) {
-    if (unit > 0 && time instanceof Long whole) {
-      return whole >= 0 && whole < LONGEST_TEST / unit ? whole * unit : null;
-    } else if (unit == 0 || !String.valueOf(time).matches("\\d{1,18}([.]\\d+)?([eE]-?\\d{1,2})?")) {
-      return null;
-    }
-    BigDecimal nanos = new BigDecimal(time.toString()).multiply(BigDecimal.valueOf(unit));
-    return nanos.compareTo(BigDecimal.valueOf(LONGEST_TEST)) < 0 ? nanos.longValue() : null;
   }
 
   static boolean isTime(Keyword role) {

@@ -4,17 +4,18 @@ import java.math.BigDecimal;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Converts the times of a file to nanoseconds. They are numbers of some unit since 1970 or since
- * the test began, durations such as {@code 1.3s}, or dates. The unit of whole numbers shows only
- * when all are read.
+ * Converts the times of a file to nanoseconds. They are numbers, durations such as {@code 1.3s}, or
+ * dates. Numbers are converted when all are known, so that they keep their order.
  */
 final class EntryTimes {
   private static final String SINCE_START = "a time since the test began";
+  private static final String NO_UNIT = "a number without a unit";
   private static final long SECOND = 1_000_000_000;
   private static final long DAY = 24 * 3600 * SECOND;
 
@@ -30,14 +31,30 @@ final class EntryTimes {
       Pattern.compile(
           "(?:(\\d+)h)?\\s?(?:(\\d+)m)?\\s?(?:(\\d+(?:\\.\\d+)?)\\s?(s|ms|[u\u00b5\u03bc]s|ns))?");
 
-  private static final Pattern NUMBER = Pattern.compile("(\\d{1,18})(\\.\\d+)?");
+  private static final Pattern NUMBER = Pattern.compile("(-?\\d{1,18})(\\.\\d+)?");
 
-  /** Which entries have a whole number as their time, and whether others have a fraction. */
-  private final BitSet whole = new BitSet();
+  /** The latest time, in nanoseconds, to which any duration of a request can still be added. */
+  private static final BigDecimal MAX_NANOS = BigDecimal.valueOf(Long.MAX_VALUE / 2);
 
-  private boolean fractions;
-  private long least = Long.MAX_VALUE;
-  private long greatest = -1;
+  /** A time whose column names its unit, such as {@code start_ms}. */
+  record WithUnit(long nanos) {
+    /** Returns the time itself if {@code unit} is 0, or if it is no number that fits. */
+    static Object of(Object time, long unit) {
+      if (unit == 0 || !String.valueOf(time).matches("\\d{1,19}([.]\\d+)?([eE]-?\\d{1,2})?")) {
+        return time;
+      }
+      BigDecimal nanos = new BigDecimal(time.toString()).multiply(BigDecimal.valueOf(unit));
+      return nanos.compareTo(MAX_NANOS) < 0 ? new WithUnit(nanos.longValue()) : time;
+    }
+  }
+
+  /** The entries whose time is a number without a unit. */
+  private final BitSet numbers = new BitSet();
+
+  /** The times of those entries that have a fraction. The others keep theirs themselves. */
+  private final Map<Integer, BigDecimal> fractions = new HashMap<>();
+
+  private int firstNegative = -1;
   private int count;
 
   /** The first entry for each clock that times count from. */
@@ -54,10 +71,14 @@ final class EntryTimes {
     int place = count++;
     return switch (time) {
       case null -> -1;
-      case Long number -> whole(number, place);
+      case Long number -> number(number, place);
       case Double number when Double.isFinite(number) ->
           fraction(BigDecimal.valueOf(number), place);
       case BigDecimal number -> fraction(number, place);
+      case WithUnit(long nanos) -> {
+        clocks.putIfAbsent(nanos < EARLIEST * SECOND ? SINCE_START : DateText.DATE, place);
+        yield nanos;
+      }
       case String text when text.isBlank() -> -1;
       case String text -> text(text.strip(), place);
       default -> throw unreadable(time);
@@ -72,47 +93,28 @@ final class EntryTimes {
             + " 2026-03-02T09:15:07.300Z");
   }
 
-  private long whole(long number, int place) {
-    if (number >= 0) {
-      whole.set(place);
-      least = Math.min(least, number);
-      greatest = Math.max(greatest, number);
-    }
+  /** Loggers write -1 for a missing time. */
+  private long number(long number, int place) {
+    numbers.set(place, number >= 0);
+    firstNegative = firstNegative < 0 && number < -1 ? place : firstNegative;
     return number;
   }
 
   private long fraction(BigDecimal number, int place) {
-    if (number.signum() < 0) {
-      return -1;
-    }
-    if (number.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) >= 0) {
+    if (number.abs().compareTo(MAX_NANOS) >= 0) {
       throw unreadable(number);
+    } else if (number.signum() < 0) {
+      return number(number.doubleValue() == -1 ? -1 : -2, place);
     }
-    fractions = true;
-    return scaled(number, place);
-  }
-
-  /** Nobody means a time of 3000 years, so such a number has a smaller unit than seconds. */
-  private long scaled(BigDecimal number, int place) {
-    int unit = 0;
-    while (unit < UNITS.length - 1
-        && number.compareTo(BigDecimal.valueOf(100 * SECOND).multiply(perSecond(unit))) >= 0) {
-      unit++;
-    }
-    boolean isDate = number.compareTo(BigDecimal.valueOf(EARLIEST).multiply(perSecond(unit))) >= 0;
-    clocks.putIfAbsent(isDate ? DateText.DATE : SINCE_START, place);
-    return number.multiply(BigDecimal.valueOf(UNITS[unit])).longValue();
-  }
-
-  private static BigDecimal perSecond(int unit) {
-    return BigDecimal.valueOf(SECOND / UNITS[unit]);
+    fractions.put(place, number);
+    return number(number.longValue(), place);
   }
 
   private long text(String text, int place) {
     Matcher number = NUMBER.matcher(text);
     if (number.matches()) {
       return number.group(2) == null
-          ? whole(Long.parseLong(text), place)
+          ? number(Long.parseLong(text), place)
           : fraction(new BigDecimal(text), place);
     }
     long duration = duration(text);
@@ -166,23 +168,56 @@ final class EntryTimes {
   }
 
   /**
-   * Converts what could not be converted before all times were known.
+   * Converts the numbers. Unix times show their unit by their size. All other numbers get one unit
+   * together: nanoseconds, or with fractions the largest unit that fits.
    *
+   * @return whether the unit of all times is known
    * @throws BadHistoryException if some times can't be compared with others
    */
-  void finish(Entries entries) {
+  boolean finish(Entries entries) {
     List<Op> ops = entries.ops();
-    long unit = fractions ? 0 : unitSince1970();
-    if (greatest >= 0 && !fractions) {
-      clocks.putIfAbsent(unit > 0 ? DateText.DATE : SINCE_START, whole.nextSetBit(0));
+    if (firstNegative >= 0 && ops.get(firstNegative).index() < 0) {
+      throw entries.bad(firstNegative, "this time is negative: add one constant to all times");
     }
-    for (int i = unit == 1 ? -1 : whole.nextSetBit(0);
-        i >= 0 && (fractions || unit > 0);
-        i = whole.nextSetBit(i + 1)) {
+    LongSummaryStatistics dates = new LongSummaryStatistics();
+    long greatest = 0;
+    long greatestOther = 0;
+    for (int i = numbers.nextSetBit(0); i >= 0; i = numbers.nextSetBit(i + 1)) {
       long time = ops.get(i).timeNanos();
-      ops.set(
-          i, ops.get(i).withTime(fractions ? scaled(BigDecimal.valueOf(time), i) : time * unit));
+      greatest = Math.max(greatest, time);
+      if (unitSince1970(time) > 0) {
+        dates.accept(time * unitSince1970(time));
+      } else {
+        greatestOther = Math.max(greatestOther, time);
+      }
     }
+    boolean isOneDay = dates.getCount() > 0 && dates.getMax() - dates.getMin() < DAY;
+    // Fractions far below the Unix times of a file come from another clock.
+    boolean hasDates =
+        isOneDay
+            && (dates.getCount() == numbers.cardinality()
+                || !fractions.isEmpty() && greatestOther < greatest / 100);
+    long common = fractions.isEmpty() ? 1 : SECOND;
+    while (common > 1 && greatest >= MAX_NANOS.longValue() / common) {
+      common /= 1000;
+    }
+    for (int i = numbers.nextSetBit(0); i >= 0; i = numbers.nextSetBit(i + 1)) {
+      long time = ops.get(i).timeNanos();
+      boolean isDate = hasDates && unitSince1970(time) > 0;
+      long unit = isDate ? unitSince1970(time) : common;
+      if (time > 0 || fractions.containsKey(i)) { // Zero is the same in each unit.
+        clocks.putIfAbsent(isDate ? DateText.DATE : NO_UNIT, i);
+      }
+      if (unit > 1) {
+        BigDecimal number = fractions.getOrDefault(i, BigDecimal.valueOf(time));
+        ops.set(i, ops.get(i).withTime(number.multiply(BigDecimal.valueOf(unit)).longValue()));
+      }
+    }
+    requireOneClock(entries);
+    return !clocks.containsKey(NO_UNIT);
+  }
+
+  private void requireOneClock(Entries entries) {
     if (clocks.size() > 1) {
       List<Map.Entry<String, Integer>> found =
           clocks.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList();
@@ -200,16 +235,10 @@ final class EntryTimes {
     }
   }
 
-  /**
-   * Returns the unit of the whole numbers if all are dates of one day; 0 if they are nanoseconds
-   * since the test began.
-   */
-  private long unitSince1970() {
+  /** Returns the unit in which a number is a Unix time of our years; 0 if there is none. */
+  private static long unitSince1970(long number) {
     for (long unit : UNITS) {
-      long perSecond = SECOND / unit;
-      if (least >= EARLIEST * perSecond
-          && greatest < LATEST * perSecond
-          && greatest - least < DAY / unit) {
+      if (number >= EARLIEST * (SECOND / unit) && number < LATEST * (SECOND / unit)) {
         return unit;
       }
     }

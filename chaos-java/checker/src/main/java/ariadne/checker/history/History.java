@@ -157,6 +157,16 @@ public final class History {
     return file;
   }
 
+  /** The name of the file that was read, with the entry if it is a zip. */
+  public Optional<String> source() {
+    return file == null ? Optional.empty() : Optional.of(file.source);
+  }
+
+  /** The entry that was read, if the file is a zip. */
+  public Optional<String> zipEntry() {
+    return file == null ? Optional.empty() : Optional.ofNullable(file.zipEntry);
+  }
+
   /** What had to be assumed to read the file, in sentences. */
   public List<String> remarks() {
     return file == null ? List.of() : Collections.unmodifiableList(file.remarks);

@@ -1,7 +1,10 @@
 package ariadne.checker.history;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -17,10 +20,13 @@ final class HistoryOrder {
     if (isSorted(ops)) {
       return entries;
     }
-    long indexes = ops.stream().mapToLong(Op::index).filter(index -> index >= 0).distinct().count();
+    // Not distinct().count(), which counts the duplicates too in the browser.
+    int indexes =
+        ops.stream().map(Op::index).filter(index -> index >= 0).collect(Collectors.toSet()).size();
     if (indexes == ops.size()) {
       return sorted(entries, Comparator.comparingLong(place -> ops.get(place).index()));
     }
+    requireOneTest(entries);
     int back = goesBack(ops);
     if (indexes > 0) {
       entries.remarks.add(
@@ -28,6 +34,26 @@ final class HistoryOrder {
               + (back < 0 ? "the order of the lines counts." : ":time decides."));
     }
     return back < 0 ? numbered(entries) : ClockOrder.sorted(entries, back);
+  }
+
+  /** Two tests in one file show by an index that starts again for the same processes. */
+  private static void requireOneTest(Entries entries) {
+    List<Op> ops = entries.ops();
+    Map<Object, Long> last = new HashMap<>();
+    int second = 0;
+    for (long index = -1; second < ops.size() && ops.get(second).index() > index; second++) {
+      index = ops.get(second).index();
+      last.put(ops.get(second).process(), index);
+    }
+    if (second > 1
+        && ops.get(second).index() == ops.getFirst().index()
+        && ops.subList(second, ops.size()).stream()
+            .anyMatch(op -> op.index() < last.getOrDefault(op.process(), -1L))) {
+      throw entries.bad(
+          second,
+          "the :index starts again: if this is a second test, check it by itself; if it is the log"
+              + " of another client, give that another :process");
+    }
   }
 
   private static boolean isSorted(List<Op> ops) {

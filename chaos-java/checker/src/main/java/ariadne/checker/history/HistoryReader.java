@@ -37,8 +37,8 @@ public final class HistoryReader {
   }
 
   /**
-   * Reads a file, or the history in a folder of Jepsen's store. It may be compressed by gzip or
-   * zip, and in UTF-8 or UTF-16.
+   * Reads a file, or the history in a folder of Jepsen's store or in a zip of one. The file may be
+   * compressed by gzip, and is in UTF-8, or in UTF-16 with a byte order mark.
    *
    * @throws BadHistoryException if the file does not exist, is empty or cut off, or is no history
    */
@@ -74,21 +74,22 @@ public final class HistoryReader {
 
   /** Reads a stream, like {@link #read(Path, LogMapping)}. */
   public static History read(InputStream in, String source, LogMapping mapping) throws IOException {
-    return read(HistoryText.open(in, source), source, mapping);
+    HistoryText text = HistoryText.open(in, source);
+    HistoryReader reader =
+        new HistoryReader(
+            text.entry() == null ? source : source + ", entry " + text.entry(), mapping);
+    reader.entries.zipEntry = text.entry();
+    return reader.history(text.reader());
   }
 
   /** Reads a text; {@code source} is its name in error messages. */
   public static History read(Reader in, String source) {
-    return read(in, source, LogMapping.NONE);
+    return new HistoryReader(source, LogMapping.NONE).history(in);
   }
 
-  private static History read(Reader in, String source, LogMapping mapping) {
-    return new HistoryReader(source, mapping)
-        .history(new PushbackReader(in, LogLines.SNIFFED_CHARS));
-  }
-
-  private History history(PushbackReader in) {
-    EdnReader edn = new EdnReader(in);
+  private History history(Reader text) {
+    PushbackReader in = new PushbackReader(text, LogLines.SNIFFED_CHARS);
+    EdnReader edn = new EdnReader(in, new Fractions(false)::read);
     try {
       String head = LogLines.head(in);
       char separator = TableReader.separator(head, entryForms.names);
@@ -112,7 +113,9 @@ public final class HistoryReader {
               : "; this is neither EDN nor JSON: is it a history?";
       throw new BadHistoryException(entries.source, e.line(), e.getMessage() + advice);
     } catch (IOException e) {
-      throw new BadHistoryException("cannot read " + entries.source + ": " + e.getMessage());
+      String advice = entries.ops().isEmpty() ? ". Unpack any archive but zip and gzip first" : "";
+      throw new BadHistoryException(
+          "cannot read " + entries.source + ": " + e.getMessage() + advice);
     }
     if (entries.ops().isEmpty()) {
       throw new BadHistoryException(

@@ -2,111 +2,134 @@ package ariadne.checker.history;
 
 import ariadne.text.TextReader;
 import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
 
 /**
- * Finds the text of a history: in a file or a folder of Jepsen's store, compressed by gzip or zip,
- * in UTF-8 or UTF-16.
+ * The text of a history, from a file, a folder of Jepsen's store, or a zip of such a folder. The
+ * file may be compressed by gzip.
+ *
+ * @param entry its name in the zip; null if there is no zip
  */
-final class HistoryText {
+record HistoryText(Reader reader, String entry) {
   private static final List<String> NAMES =
-      List.of(
-          "history.edn",
-          "history.json",
-          "history.edn.gz",
-          "history.jsonl",
-          "history.csv",
-          "history.txt");
+      Stream.of("edn", "json", "edn.gz", "jsonl", "csv", "txt").map(it -> "history." + it).toList();
 
   /** Folders in which Jepsen and this lab keep links to the newest test. */
-  private static final List<String> NEWEST = List.of("", "latest", "current");
-
-  /** Programs whose formats Java can't unpack, by the first bytes of the formats. */
-  private static final Map<String, String> UNPACKERS =
-      Map.of(
-          "BZh", "bzip2", "\u00fd7zXZ", "xz", "(\u00b5/\u00fd", "zstd", "\u0004\"M\u0018", "lz4");
-
-  /** What the files of Excel and of LibreOffice have inside. */
-  private static final List<String> SPREADSHEET = List.of("xl/workbook.xml", "content.xml");
-
-  private static final int SNIFFED_BYTES = 512;
-  private static final int TAR_MARK = 257;
-
-  private HistoryText() {}
+  private static final List<String> NEWEST = List.of("", "latest/", "current/");
 
   /** Returns the history in a folder; any other path as it is. */
   static Path find(Path given) {
     if (!Files.isDirectory(given)) {
       return given;
     }
-    for (String folder : NEWEST) {
-      for (String name : NAMES) {
-        Path file = given.resolve(folder).resolve(name);
-        if (Files.isRegularFile(file)) {
-          return file;
-        }
-      }
-    }
-    throw new BadHistoryException(
-        "cannot read %s: this directory has no history.edn; give that of one test, or its history"
-            .formatted(given));
+    String missing =
+        "cannot read %s: this directory has no history.edn; give that of one test, or its history";
+    return given.resolve(
+        inFolder(name -> Files.isRegularFile(given.resolve(name)))
+            .orElseThrow(() -> new BadHistoryException(missing.formatted(given))));
+  }
+
+  private static Optional<String> inFolder(Predicate<String> exists) {
+    return NEWEST.stream().flatMap(it -> NAMES.stream().map(it::concat)).filter(exists).findFirst();
   }
 
   /** Unpacks and decodes a stream; {@code source} is its name in error messages. */
-  static Reader open(InputStream raw, String source) throws IOException {
-    BufferedInputStream in = new BufferedInputStream(raw, 1 << 16);
-    String head = head(in);
-    if (head.startsWith("\u001f\u008b")) {
-      return open(new GZIPInputStream(in, 1 << 16), source);
+  static HistoryText open(InputStream raw, String source) throws IOException {
+    InputStream in = new BufferedInputStream(raw, 1 << 16);
+    if (!startsWith(in, "PK\u0003\u0004")) {
+      return new HistoryText(decoded(in), null);
     }
-    if (head.startsWith("PK\u0003\u0004")) {
-      return open(onlyHistory(new ZipInputStream(in), source), source);
-    }
-    for (Map.Entry<String, String> unpacker : UNPACKERS.entrySet()) {
-      if (head.startsWith(unpacker.getKey())) {
-        throw new BadHistoryException(
-            "%s is compressed by %s: %2$s -dc FILE | ./ariadne check -"
-                .formatted(source, unpacker.getValue()));
+    // Only the end of a zip lists its entries reliably, and ZipFile reads that only from a file.
+    new File(System.getProperty("java.io.tmpdir")).mkdirs(); // The browser begins without it.
+    Path copy = Files.createTempFile("history", ".zip");
+    try {
+      try (OutputStream out = Files.newOutputStream(copy)) {
+        in.transferTo(out);
       }
+      return unzipped(copy, source);
+    } finally {
+      Files.delete(copy);
     }
-    if (head.startsWith("JEPSEN")) {
-      throw new BadHistoryException(
-          source + " is Jepsen's binary file: give the history.edn beside it");
-    }
-    if (head.startsWith("ustar", TAR_MARK)) {
-      throw new BadHistoryException(
-          source + " is an archive: unpack it by tar -x, and give the folder of the test");
-    }
-    return new TextReader(in);
   }
 
-  private static String head(BufferedInputStream in) throws IOException {
-    in.mark(SNIFFED_BYTES);
-    byte[] bytes = in.readNBytes(SNIFFED_BYTES);
+  private static Reader decoded(InputStream in) throws IOException {
+    return new TextReader(startsWith(in, "\u001f\u008b") ? new GZIPInputStream(in, 1 << 16) : in);
+  }
+
+  private static boolean startsWith(InputStream in, String mark) throws IOException {
+    in.mark(mark.length());
+    byte[] head = in.readNBytes(mark.length());
     in.reset();
-    return new String(bytes, StandardCharsets.ISO_8859_1);
+    return new String(head, StandardCharsets.ISO_8859_1).equals(mark);
   }
 
-  private static InputStream onlyHistory(ZipInputStream zip, String source) throws IOException {
-    for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-      if (NAMES.contains(entry.getName().replaceFirst(".*/", ""))) {
-        return zip;
+  private static HistoryText unzipped(Path file, String source) {
+    try (ZipFile zip = new ZipFile(file.toString())) {
+      Map<String, ZipEntry> files = new TreeMap<>();
+      Collections.list(zip.entries()).forEach(it -> files.put(it.getName().replace('\\', '/'), it));
+      files.keySet().removeIf(name -> name.endsWith("/") || name.startsWith("__MACOSX/"));
+      String name = inZip(files.keySet(), source);
+      byte[] bytes = zip.getInputStream(files.get(name)).readAllBytes();
+      CRC32 checksum = new CRC32();
+      checksum.update(bytes);
+      if ((int) checksum.getValue() != (int) files.get(name).getCrc()) {
+        throw new ZipException("wrong checksum");
       }
-      if (SPREADSHEET.contains(entry.getName())) {
-        throw new BadHistoryException(
-            source + " is a spreadsheet: save it as a table (CSV), and give that");
-      }
+      return new HistoryText(decoded(new ByteArrayInputStream(bytes)), name);
+    } catch (IOException | IllegalArgumentException e) {
+      throw new BadHistoryException(
+          source + " is a damaged or unsupported zip: unpack it, and give the folder of the test");
     }
-    throw new BadHistoryException(source + " is an archive without a history.edn");
+  }
+
+  /** Returns the only file, or else the history of the folder that contains all histories. */
+  private static String inZip(Set<String> files, String source) {
+    if (files.size() == 1) {
+      return files.iterator().next();
+    }
+    List<String> histories =
+        files.stream().filter(it -> NAMES.contains(it.substring(folder(it).length()))).toList();
+    if (histories.isEmpty()) {
+      throw new BadHistoryException(
+          source + " is a zip without a history.edn: unpack it, or save a spreadsheet as CSV");
+    }
+    String common = folder(histories.getFirst());
+    while (!histories.getLast().startsWith(common)) { // The names are sorted.
+      common = folder(common.substring(0, common.length() - 1));
+    }
+    String top = common;
+    String several =
+        "%s has the histories of several tests, such as %s and %s: unpack it, and give one";
+    return top
+        + inFolder(name -> files.contains(top + name))
+            .orElseThrow(
+                () ->
+                    new BadHistoryException(
+                        several.formatted(source, histories.getFirst(), histories.getLast())));
+  }
+
+  private static String folder(String name) {
+    return name.substring(0, name.lastIndexOf('/') + 1);
   }
 }

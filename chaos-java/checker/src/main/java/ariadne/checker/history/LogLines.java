@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reads the operations in Jepsen's log or its {@code history.txt}: {@code 4 :invoke :cas [1 2]},
- * with anything before it. Other lines are left out.
+ * with anything before it. Other lines are left out, unless they resemble an operation.
  */
 @SuppressWarnings("ReferenceEquality") // END is one object
 final class LogLines {
@@ -23,8 +23,35 @@ final class LogLines {
       Pattern.compile(
           "(?:^|[\\s\\[(])(:nemesis|[^\\s\\[({:]\\S*)\\s+:(invoke|ok|fail|info)\\s+(:\\S+)(.*)");
 
+  private static final String TYPE = "(?:invoke|ok|fail|info)";
+
+  /**
+   * What is left of an operation that was cut off, mistyped or written in another form. The results
+   * that Jepsen prints after a test quote operations too, but as indented maps.
+   */
+  private static final Pattern RESEMBLING =
+      Pattern.compile(
+          String.join(
+              "|",
+              "^\\d+\\s+:",
+              "\\d\\t:",
+              "^\\W*\\d+[\\s,;|\"]+:?" + TYPE + "[\\s,;|\"]+:?[a-z]",
+              "(?:^|\\d)[^\\w{(\\[]*:" + TYPE + "[^\\w:-]+:(?!" + TYPE + ")\\w",
+              "\\d\\s+:" + TYPE + "\\s*$",
+              "^(?:#\\S+)?\\{(?!:valid).*type\"?:?\\s*[\":]+" + TYPE + "\\b"));
+
+  /** The beginning of a second operation on a line, as when a file lacks its last line feed. */
+  private static final Pattern SECOND = Pattern.compile("\\d\\s+:" + TYPE + "\\s+:");
+
+  /** What Jepsen logs before and after the operations of a test. */
+  private static final Pattern BETWEEN_TESTS =
+      Pattern.compile("Running test:|jepsen.*(?:Running test|Run complete|Analyzing)");
+
+  private static final Pattern COLOUR = Pattern.compile("\\x1b\\[[\\d;?]*[A-Za-z]");
+
   /** A first line that begins otherwise is EDN or JSON. */
-  private static final Pattern FIRST_LINE = Pattern.compile("[^{(\\[;#\\s].*|\\[\\s*[^\\s{\\[].*");
+  private static final Pattern FIRST_LINE =
+      Pattern.compile("[^{(\\[;#\\s].*|\\[\\s*[^\\s{\\[#;].*");
 
   /** How much {@link #head} reads, and pushes back. */
   static final int SNIFFED_CHARS = 1 << 14;
@@ -44,32 +71,52 @@ final class LogLines {
 
   /** Whether a text begins with a line of a log, or with one that only a log can have. */
   static boolean isLog(String head) {
-    List<String> lines = List.of(head.split("[\r\n]+"));
+    List<String> lines = List.of(COLOUR.matcher(head).replaceAll("").split("[\r\n]+"));
     return lines.stream()
             .map(String::strip)
             .filter(line -> !line.isEmpty())
             .findFirst()
             .filter(line -> FIRST_LINE.matcher(line).matches())
             .isPresent()
-        && lines.stream().anyMatch(line -> OPERATION.matcher(line).find());
+        && lines.stream().anyMatch(it -> OPERATION.matcher(it).find() || it.contains("jepsen."));
   }
 
   static void read(BufferedReader in, Entries entries, OpForm forms) throws IOException {
+    Fractions fractions = new Fractions(false);
     int number = 0;
-    for (String line = in.readLine(); line != null; line = in.readLine()) {
+    int endOfTest = 0;
+    for (String raw = in.readLine(); raw != null; raw = in.readLine()) {
       number++;
+      String line = COLOUR.matcher(raw).replaceAll("");
       Matcher found = OPERATION.matcher(line);
-      if (found.find()) {
+      boolean isOperation = found.find();
+      if (isOperation
+          ? SECOND.matcher(found.group(4).replaceAll("\"[^\"]*\"", "")).find()
+          : RESEMBLING.matcher(line).find() && !line.contains(":nemesis")) {
+        throw new BadHistoryException(
+            entries.source,
+            number,
+            "this resembles an operation, but is not like 4 :ok :read 2; correct or delete it");
+      } else if (isOperation) {
         try {
-          entries.add(forms.op(form(found)), number);
+          entries.add(forms.op(form(found, fractions)), number);
         } catch (IllegalArgumentException | EdnException e) {
           throw new BadHistoryException(entries.source, number, e.getMessage());
         }
+        if (endOfTest > 0 && entries.ops().getLast().byClient()) {
+          throw new BadHistoryException(
+              entries.source,
+              number,
+              "this is a second test, since the first was over on line %d: split the log there"
+                  .formatted(endOfTest));
+        }
+      } else if (endOfTest == 0 && !entries.ops().isEmpty() && BETWEEN_TESTS.matcher(line).find()) {
+        endOfTest = number;
       }
     }
   }
 
-  private static List<Object> form(Matcher found) throws IOException {
+  private static List<Object> form(Matcher found, Fractions fractions) throws IOException {
     String process = found.group(1);
     List<Object> form = new ArrayList<>();
     form.add(
@@ -81,17 +128,14 @@ final class LogLines {
     boolean open =
         rest.chars().filter(c -> c == ']').count() > rest.chars().filter(c -> c == '[').count();
     EdnReader values =
-        new EdnReader(new StringReader(open ? rest.substring(0, rest.lastIndexOf(']')) : rest));
+        new EdnReader(
+            new StringReader(open ? rest.substring(0, rest.lastIndexOf(']')) : rest),
+            fractions::read);
     for (Object value = values.next();
         value != EdnReader.END && form.size() < 5;
         value = values.next()) {
       form.add(value);
     }
-    return form.size() == 3 ? withNil(form) : form;
-  }
-
-  private static List<Object> withNil(List<Object> form) {
-    form.add(null);
     return form;
   }
 }

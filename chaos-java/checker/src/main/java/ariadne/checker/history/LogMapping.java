@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * What the user says about a log: the role of its columns, and the meaning of its statuses. It
@@ -24,6 +26,9 @@ public final class LogMapping {
           ("type process f key value expected new result time start end duration status error"
                   + " index ignore")
               .split(" "));
+
+  private static final Pattern TIME_WITH_UNIT =
+      Pattern.compile("(time|start|end|duration)_[mun]?s");
 
   private final Map<String, String> columns;
   private final Map<String, String> statuses;
@@ -64,7 +69,7 @@ public final class LogMapping {
               : "";
       if (!pending.isEmpty()) {
         continue;
-      } else if (name.isEmpty() || !meanings.contains(meaning)) {
+      } else if (name.isEmpty() || !meanings.contains(withoutUnit(meaning))) {
         throw new BadHistoryException(
             "%s: \"%s\" is not NAME=MEANING; the meanings are: %s"
                 .formatted(option, pair, String.join(", ", meanings)));
@@ -86,7 +91,18 @@ public final class LogMapping {
 
   /** Null if the user has not named the column. */
   Keyword role(String column) {
-    return columns.containsKey(column) ? Keyword.of(columns.get(column)) : null;
+    return columns.containsKey(column) ? Keyword.of(withoutUnit(columns.get(column))) : null;
+  }
+
+  private static String withoutUnit(String role) {
+    Matcher time = TIME_WITH_UNIT.matcher(role);
+    return time.matches() ? time.group(1) : role;
+  }
+
+  /** The role of a column if it has a unit, as {@code start_ms} has; else {@code name}. */
+  String withUnit(String column, String name) {
+    String role = columns.getOrDefault(column, "");
+    return TIME_WITH_UNIT.matcher(role).matches() ? role : name;
   }
 
   /**

@@ -64,9 +64,11 @@ public final class OtherReadings {
     OtherReadings readings = new OtherReadings(history, checker);
     if (verdict instanceof Verdict.Invalid) {
       readings.tryColumns();
+      readings.tryTestsApart();
     } else {
-      List<String> questions =
-          Stream.concat(readings.tryStatuses().stream(), readings.tryAbsence().stream()).toList();
+      List<String> questions = new ArrayList<>(readings.tryKeys());
+      readings.tryStatuses().ifPresent(questions::add);
+      readings.tryAbsence().ifPresent(questions::add);
       readings.refuse(questions);
     }
   }
@@ -80,38 +82,72 @@ public final class OtherReadings {
     return history.ops().stream().filter(op -> op.byClient() && op.type() == type);
   }
 
-  private void tryColumns() {
-    boolean isLog = history.file().ignored != null;
-    List<Keyword> columns =
-        isLog
-            ? history.file().ignored.stream().map(Keyword::of).toList()
+  private boolean hasKey() {
+    return entries(OpType.INVOKE).anyMatch(op -> op.key() != null);
+  }
+
+  /** The columns that nobody has given a role, and that may have one. */
+  private List<Keyword> unexplained() {
+    Stream<Keyword> columns =
+        history.file().ignored != null
+            ? history.file().ignored.stream().map(Keyword::of)
             : entries(OpType.INVOKE)
                 .limit(1)
                 .filter(op -> op.key() == null)
-                .flatMap(op -> op.extra().keySet().stream())
-                .toList();
+                .flatMap(op -> op.extra().keySet().stream());
+    return columns.filter(it -> !DOCUMENTED.contains(it.name()) && !isMeasure(it)).toList();
+  }
+
+  /** Without keys, a read of another key's value looks right. */
+  private List<String> tryKeys() {
+    return unexplained().stream()
+        .filter(column -> !hasKey() && asKey(column) instanceof Verdict.Invalid)
+        .map(column -> question(column, List.of(reading("the key", column, "=key"))))
+        .toList();
+  }
+
+  private void tryColumns() {
     List<String> questions = new ArrayList<>();
-    for (Keyword column : columns) {
-      if (DOCUMENTED.contains(column.name()) || isMeasure(column)) {
-        continue;
-      }
+    for (Keyword column : unexplained()) {
       List<String> readings = new ArrayList<>();
-      if (isLog) {
+      if (history.file().ignored != null) {
         asResult(column).ifPresent(readings::add);
         asOutcome(column).ifPresent(readings::add);
       }
-      boolean hasKey = entries(OpType.INVOKE).anyMatch(op -> op.key() != null);
-      if (isValidAsKey(column)) { // The likeliest reading comes first.
-        String key = reading(hasKey ? "a part of the key" : "the key", column, "=key");
-        readings.add(hasKey && looksLikeOutcome(column) ? readings.size() : 0, key);
+      if (asKey(column) instanceof Verdict.Valid) { // The likeliest reading comes first.
+        String key = reading(hasKey() ? "a part of the key" : "the key", column, "=key");
+        readings.add(hasKey() && looksLikeOutcome(column) ? readings.size() : 0, key);
       }
       if (!readings.isEmpty()) {
-        questions.add(
-            "the ignored column %s. Say what it is: %s, or irrelevant (--columns %s=ignore)"
-                .formatted(column.name(), String.join(", ", readings), column.name()));
+        questions.add(question(column, readings));
       }
     }
     refuse(questions);
+  }
+
+  private static String question(Keyword column, List<String> readings) {
+    return "the ignored column %s. Say what it is: %s, or irrelevant (--columns %s=ignore)"
+        .formatted(column.name(), String.join(", ", readings), column.name());
+  }
+
+  /** If the time starts again, each part may be a correct test of its own. */
+  private void tryTestsApart() {
+    Entries file = history.file();
+    Map<Long, List<Op>> tests = new HashMap<>();
+    for (int place = 0; !file.restarts.isEmpty() && place < history.size(); place++) {
+      int line = file.line(place);
+      long test = file.restarts.stream().filter(first -> first <= line).count();
+      tests.computeIfAbsent(test, it -> new ArrayList<>()).add(history.ops().get(place));
+    }
+    if (tests.size() > 1
+        && tests.values().stream()
+            .allMatch(ops -> check(History.of(ops)) instanceof Verdict.Valid)) {
+      throw new BadHistoryException(
+          file.source,
+          file.restarts.getFirst(),
+          "the time starts again, and each part is valid by itself: if this is a second test, check"
+              + " it by itself; if the clock was set back, leave :time out");
+    }
   }
 
   /** Asks all questions at once. */
@@ -164,19 +200,25 @@ public final class OtherReadings {
     return role + " (--columns " + column.name() + option + ")";
   }
 
-  private boolean isValidAsKey(Keyword column) {
+  /**
+   * The verdict if a column is the key, or a part of it; null if it has gaps, or numbers the
+   * requests.
+   */
+  private Verdict asKey(Keyword column) {
     Set<Object> values = new HashSet<>();
     entries(OpType.INVOKE)
         .forEach(op -> values.add(op.isTransaction() ? null : op.extra().get(column)));
-    if (values.size() < 2 || values.contains(null)) {
-      return false;
+    boolean isSerial =
+        values.size() > MAX_OUTCOMES && values.size() == entries(OpType.INVOKE).count();
+    if (values.size() < 2 || values.contains(null) || isSerial) {
+      return null;
     }
     BinaryOperator<Op> keyed =
         (invocation, op) -> {
           Object part = invocation.extra().get(column);
           return op.withKey(op.key() == null ? part : joined(op.key(), part), op.value());
         };
-    return check(keyed) instanceof Verdict.Valid;
+    return check(keyed);
   }
 
   private Optional<String> asResult(Keyword column) {
@@ -222,7 +264,7 @@ public final class OtherReadings {
   }
 
   private static String outcomeOption(Object success, List<Object> values) {
-    if (!RequestOutcome.isError(success)) {
+    if (!RequestOutcome.isError(success) && RequestOutcome.of(success) != RequestOutcome.OK) {
       return "=error";
     }
     return values.stream().allMatch(value -> RequestOutcome.of(value) != null) && looksFine(success)
@@ -243,14 +285,17 @@ public final class OtherReadings {
     }
     BinaryOperator<Op> believed =
         (invocation, op) ->
-            op.extra().containsKey(RequestOutcome.UNREAD_STATUS) ? op.withType(OpType.OK) : op;
+            op.extra().containsKey(RequestOutcome.UNREAD_STATUS)
+                    || unread.contains(op.extra().getOrDefault(RequestOutcome.UNCLEAR_TEXT, ""))
+                ? op.withType(OpType.OK)
+                : op;
     if (entries(OpType.OK).findAny().isEmpty() || check(believed) instanceof Verdict.Invalid) {
       return Optional.of(
           ("the status %s, whose meaning is not known. Add --statuses"
                   + " %s=ok, or =fail, =unknown or =absent")
               .formatted(
                   unread.stream().map(Edn::print).collect(Collectors.joining(" or ")),
-                  unread.getFirst()));
+                  unread.getFirst().toString().replaceFirst("(?s).*\\W.*", "'$0'")));
     }
     return Optional.empty();
   }
@@ -261,7 +306,7 @@ public final class OtherReadings {
    * @param change gets the invocation of the operation, and one of its two entries
    */
   private Verdict check(BinaryOperator<Op> change) {
-    History other =
+    return check(
         history.with(
             (ops, remarks) -> {
               Map<Object, Op> open = new HashMap<>();
@@ -274,7 +319,10 @@ public final class OtherReadings {
                 changed.add(invocation == null ? op : change.apply(invocation, op));
               }
               return changed;
-            });
+            }));
+  }
+
+  private Verdict check(History other) {
     try {
       return checker.apply(other);
     } catch (BadHistoryException e) {

@@ -5,6 +5,7 @@ import ariadne.checker.verdict.UnclearError;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** What the status and the error in a log say about a request. */
 enum RequestOutcome {
@@ -26,9 +27,14 @@ enum RequestOutcome {
   /** Codes of HTTP that promise no more than that the request was accepted, or done in part. */
   private static final Set<String> PARTIAL = words("202 206 207 208");
 
-  /** How loggers print the absence of an error. */
-  private static final Set<Object> NO_ERROR =
-      Set.of("", false, 0L, "<nil>", "nil", "null", "None", "undefined", "-");
+  /** How loggers print the absence of an error, in lower case and without punctuation. */
+  private static final Pattern NO_ERROR =
+      Pattern.compile(
+          "0*|false|no?|nil|snil|null|undefined|nan?|empty|(no|without)(err|errors?|exception)"
+              + "|(0|20[014]|err|error|[sz])?(ok|okay|none|success|successful|succeeded)"
+              + "|20[014]|done|committed");
+
+  private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\d?]");
 
   /**
    * Keeps the error or status that has made a completion indeterminate, unless the user said so.
@@ -71,7 +77,19 @@ enum RequestOutcome {
 
   /** Whether the value of an error column reports one. */
   static boolean isError(Object error) {
-    return error != null && !NO_ERROR.contains(error);
+    if (error == null || error.equals("")) {
+      return false;
+    }
+    String word = PUNCTUATION.matcher(text(error).toLowerCase(Locale.ROOT)).replaceAll("");
+    return !NO_ERROR.matcher(word).matches();
+  }
+
+  /** Whether a read has a value, other than one that loggers leave in a request that failed. */
+  private static boolean hasAnswer(Map<Keyword, Object> completion) {
+    Object value = completion.get(OpForm.VALUE);
+    return IndependentKeys.asks(Requests.function(completion))
+        && value != null
+        && !Set.of("", 0L, -1L).contains(value);
   }
 
   /** Gives a completion its type, by its status and its error. */
@@ -87,6 +105,9 @@ enum RequestOutcome {
     } else if (mapping.outcome(text(error)) != null) {
       outcome = mapping.outcome(text(error));
     } else if (!isDeclared && outcome != FAIL && outcome != ABSENT) {
+      if (outcome == OK && of(error) != UNKNOWN && hasAnswer(completion)) {
+        completion.put(UNREAD_STATUS, text(error)); // The text may be a word for success.
+      }
       outcome = UNKNOWN;
     }
     if (outcome == null && !mapping.namesSuccess()) {

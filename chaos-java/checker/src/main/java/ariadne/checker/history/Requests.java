@@ -22,11 +22,8 @@ final class Requests {
           + "{\"type\":\"invoke\", \"process\":0, \"f\":\"write\", \"value\":1, \"time\":100} and "
           + "{\"type\":\"ok\", ..., \"time\":200}";
 
-  /** Seconds since 1970 that no test lasts. */
-  private static final long LONG_AGO = 1_000_000_000;
-
   private static final List<Keyword> NO_PART_OF_AN_ENTRY =
-      List.of(EntryNames.UNIT, EntryNames.START_HAS_UNIT, EntryNames.RESULT, OpForm.INDEX);
+      List.of(EntryNames.UNIT, EntryNames.RESULT, OpForm.INDEX);
 
   private static final Pattern WHOLE_SECONDS = Pattern.compile(":\\d\\d:\\d\\d(?![.,:\\d])");
 
@@ -55,9 +52,10 @@ final class Requests {
     if (record.containsKey(EntryNames.END)) {
       return false;
     } else if (duration instanceof Number length && start instanceof Number from) {
-      boolean isScaled = record.containsKey(EntryNames.START_HAS_UNIT);
-      long unit = isScaled && record.get(EntryNames.UNIT) instanceof Long each ? each : 1;
-      return length.doubleValue() * unit >= from.doubleValue();
+      return length.doubleValue() >= from.doubleValue();
+    } else if (duration instanceof Number length && start instanceof EntryTimes.WithUnit from) {
+      long unit = record.get(EntryNames.UNIT) instanceof Long each ? each : 1;
+      return length.doubleValue() * unit >= from.nanos();
     }
     return duration == null || duration instanceof String text && EntryTimes.duration(text) < 0;
   }
@@ -135,27 +133,30 @@ final class Requests {
       Map<Keyword, Object> entry, Map<Keyword, Object> record, Object time, int sign) {
     Object duration = record.get(EntryNames.DURATION);
     Object unit = record.get(EntryNames.UNIT);
-    boolean hasUnit = record.containsKey(EntryNames.START_HAS_UNIT);
     long nanos = duration instanceof String text ? EntryTimes.duration(text.strip()) : -1;
     if (duration instanceof Number number && unit instanceof Long each) {
       nanos = decimal(number).multiply(BigDecimal.valueOf(each)).longValue();
     }
     entry.put(OpForm.TIME, time);
-    if (nanos < 0 && !hasUnit && duration instanceof Number length && time instanceof Number from) {
+    if (nanos < 0 && duration instanceof Number length && time instanceof Number from) {
       // Both are in the same unit.
       BigDecimal sum =
           decimal(from)
               .add(decimal(length).multiply(BigDecimal.valueOf(sign)))
               .max(BigDecimal.ZERO);
-      entry.put(OpForm.TIME, from instanceof Long ? (Object) sum.longValue() : sum);
-    } else if (nanos < 0 || !hasUnit && time instanceof Long from && from < LONG_AGO) {
-      throw twoEntries(
-          "the unit of this "
-              + (nanos < 0 ? "duration" : sign > 0 ? "start" : "end")
-              + " is not known (a name such as latency_ms or start_ns has one)");
+      entry.put(
+          OpForm.TIME,
+          from instanceof Long && length instanceof Long ? (Object) sum.longValue() : sum);
+    } else if (nanos < 0) {
+      throw twoEntries("the unit of this duration is not known" + unitAdvice("NAME", "duration"));
     } else {
       entry.put(EntryNames.DURATION, sign * nanos);
     }
+  }
+
+  /** How to give the unit of a column, in brackets after a blank. */
+  static String unitAdvice(String column, String role) {
+    return " (add --columns %s=%s_ms, or _s, _us or _ns)".formatted(column, role);
   }
 
   private static BigDecimal decimal(Number number) {

@@ -12,7 +12,9 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -39,6 +41,7 @@ final class TableReader {
   private final PushbackReader in;
   private final char separator;
   private final String source;
+  private final Fractions fractions = new Fractions(true);
   private int line = 1;
 
   /** The line on which the last row began. */
@@ -106,13 +109,16 @@ final class TableReader {
     TableReader table = new TableReader(in, separator, entries.source);
     List<String> names = table.row();
     while (names != null && !isHeader(names, forms.names)) {
+      if (names.size() > 3 && names.stream().anyMatch(TableReader::namesOperation)) {
+        throw new BadHistoryException(
+            entries.source, table.rowLine, "this row stands above the header: move the header up");
+      }
       names = table.row();
     }
     if (names == null) {
       throw withoutHeader(entries.source);
     }
     List<Keyword> roles = names.stream().map(forms.names::of).toList();
-    CellSpellings spellings = new CellSpellings(entries.remarks);
     for (List<String> cells = table.row(); cells != null; cells = table.row()) {
       if (cells.stream().allMatch(String::isBlank)) {
         continue;
@@ -130,13 +136,8 @@ final class TableReader {
       Map<Keyword, Object> form = new LinkedHashMap<>();
       for (int i = 0; i < cells.size(); i++) {
         if (!names.get(i).isBlank()) {
-          String cell = cells.get(i).strip();
-          Keyword role = roles.get(i);
           form.put(
-              Keyword.of(names.get(i).strip()),
-              EntryNames.isTime(role)
-                  ? value(table.time(cell))
-                  : spellings.read(role, withPlainDigits(cell), value(cell)));
+              Keyword.of(names.get(i).strip()), table.cell(roles.get(i), cells.get(i).strip()));
         }
       }
       try {
@@ -145,6 +146,20 @@ final class TableReader {
         throw new BadHistoryException(entries.source, table.rowLine, e.getMessage());
       }
     }
+  }
+
+  private static boolean namesOperation(String cell) {
+    String f = cell.strip().toLowerCase(Locale.ROOT).replace(":", "");
+    return FamiliarForms.isRead(f) || f.matches("write|put|set|cas|add|txn|invoke");
+  }
+
+  /** A key or a client that looks like a fraction stays as typed. */
+  private Object cell(Keyword role, String cell) {
+    if (EntryNames.isTime(role)) {
+      return value(time(cell), BigDecimal::new);
+    }
+    boolean isName = OpForm.KEY.equals(role) || OpForm.PROCESS.equals(role);
+    return value(cell, isName ? digits -> digits : fractions::read);
   }
 
   /** Spreadsheets write a number with an exponent, or beside semicolons with a decimal comma. */
@@ -156,16 +171,16 @@ final class TableReader {
   }
 
   /** A cell has no type, so it is what it looks like. */
-  static Object value(String written) {
+  private static Object value(String written, Function<String, Object> fractions) {
     String cell = withPlainDigits(written);
     if (WHOLE.matcher(cell).matches()) {
       return Long.valueOf(cell.replaceFirst("\\..*", ""));
     }
     if (DECIMAL.matcher(cell).matches()) {
-      return new BigDecimal(cell).stripTrailingZeros().doubleValue();
+      return fractions.apply(cell);
     }
     if (!cell.isEmpty() && "[{(#:".indexOf(cell.charAt(0)) >= 0 && !AbsentValues.isSpelling(cell)) {
-      return collection(cell);
+      return collection(cell, fractions);
     }
     return switch (cell) {
       case "", "nil", "null", "NULL", "None" -> null;
@@ -194,10 +209,11 @@ final class TableReader {
   }
 
   /** Reads EDN or JSON; a cell that is neither is a text. */
-  private static Object collection(String cell) {
+  private static Object collection(String cell, Function<String, Object> fractions) {
     boolean isMap = cell.startsWith("{");
     EdnReader reader =
-        new EdnReader(new StringReader(isMap ? cell : cell.replaceAll("\\bnull\\b", "nil")));
+        new EdnReader(
+            new StringReader(isMap ? cell : cell.replaceAll("\\bnull\\b", "nil")), fractions);
     try {
       if (isMap) {
         reader.enter(); // Allows JSON.

@@ -168,12 +168,15 @@ final class CycleExplanation {
     }
     boolean sessions = usesTime(cycle, true);
     boolean realTime = usesTime(cycle, false);
-    if (missed > 1) {
+    if (missed > 1 && together) {
       return realTime
           ? AnomalyKind.G2_REALTIME
-          : sessions
-              ? AnomalyKind.G2_PROCESS
-              : together ? AnomalyKind.G2 : AnomalyKind.G_NONADJACENT;
+          : sessions ? AnomalyKind.G2_PROCESS : AnomalyKind.G2;
+    }
+    if (missed > 1) {
+      return realTime
+          ? AnomalyKind.G_NONADJACENT_REALTIME
+          : sessions ? AnomalyKind.G_NONADJACENT_PROCESS : AnomalyKind.G_NONADJACENT;
     }
     if (missed == 1) {
       return realTime

@@ -6,6 +6,7 @@ import ariadne.checker.model.Action;
 import ariadne.checker.model.Call;
 import ariadne.checker.model.KeyHistory;
 import ariadne.checker.model.Step;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -22,7 +23,7 @@ public final class CallFormatter {
     String text =
         value instanceof Set<?> set && set.size() > 12
             ? "a set of " + set.size() + " elements"
-            : Edn.print(value);
+            : value instanceof BigDecimal number ? number.toString() : Edn.print(value);
     return shortened(text);
   }
 

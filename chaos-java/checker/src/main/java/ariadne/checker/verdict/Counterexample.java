@@ -116,6 +116,8 @@ public record Counterexample(
     G1C_PROCESS("G1c-process"),
     /** {@link #G_SINGLE}, with the order of one process: it did not see what it had done. */
     G_SINGLE_PROCESS("G-single-process"),
+    /** {@link #G_NONADJACENT}, with the order of one process. */
+    G_NONADJACENT_PROCESS("G-nonadjacent-process"),
     /** {@link #G2}, with the order of one process. */
     G2_PROCESS("G2-process"),
     /** {@link #G0}, with transactions that ran one after the other. */
@@ -124,6 +126,8 @@ public record Counterexample(
     G1C_REALTIME("G1c-realtime"),
     /** {@link #G_SINGLE}, with transactions that ran one after the other: a stale read. */
     G_SINGLE_REALTIME("G-single-realtime"),
+    /** {@link #G_NONADJACENT}, with transactions that ran one after the other. */
+    G_NONADJACENT_REALTIME("G-nonadjacent-realtime"),
     /** {@link #G2}, with transactions that ran one after the other. */
     G2_REALTIME("G2-realtime"),
     /** A queue gave an element twice. */

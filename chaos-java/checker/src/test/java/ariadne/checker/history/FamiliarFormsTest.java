@@ -204,12 +204,12 @@ class FamiliarFormsTest {
   }
 
   @Test
-  void keysStayAsTypedAndValuesThatMergeAreNamed() {
+  void keysAndWrittenValuesStayAsTyped() {
     assertThat(isValid(table("put,1.1,5", "put,1.10,6", "get,1.1,5"))).isTrue();
     assertThat(isValid(table("put,1.10,5", "put,1.10,6", "get,1.10,5"))).isFalse();
     assertThat(isValid(table("put,x,2.50", "get,x,2.5"))).isTrue();
-    assertThat(judge(table("put,x,3.1", "put,x,3.10", "get,x,3.1")).remarks())
-        .anyMatch(it -> it.contains("3.1 and 3.10"));
+    assertThat(isValid(table("put,x,3.1", "put,x,3.10", "get,x,3.1"))).isFalse();
+    assertThat(isValid(table("put,x,3.1", "put,x,3.10", "get,x,3.10"))).isTrue();
   }
 
   @Test

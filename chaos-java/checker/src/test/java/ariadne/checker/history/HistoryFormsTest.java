@@ -214,7 +214,7 @@ class HistoryFormsTest {
         .hasMessageContaining("give the history.edn beside it");
     Path xz = Files.write(dir.resolve("h.xz"), new byte[] {(byte) 0xfd, '7', 'z', 'X', 'Z', 0});
     assertThatThrownBy(() -> HistoryReader.read(xz))
-        .hasMessageContaining("xz -dc FILE | ./ariadne check -");
+        .hasMessageContaining("Unpack any archive but zip and gzip");
     assertThatThrownBy(() -> judge(WRITE_AND_READ.replace(":read", ":cas")))
         .hasMessageContaining("h, line 3: operation 2: the value of a :cas must be [expected new]");
   }

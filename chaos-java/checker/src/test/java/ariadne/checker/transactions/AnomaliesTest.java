@@ -16,6 +16,8 @@ import ariadne.checker.verdict.Verdict;
 import ariadne.testing.Scale;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each anomaly of transactions, by its name and sentence. */
 class AnomaliesTest {
@@ -106,6 +108,19 @@ class AnomaliesTest {
     end(3, "[[:r 1 nil] [:r 2 6]]");
     assertThat(judge(SequentialModel.RW_REGISTER).kind().label()).isEqualTo("G-nonadjacent");
     assertThat(levels()).last().isEqualTo("broken: snapshot-isolation, as said above");
+  }
+
+  /** Snapshot isolation allows write skew, so the cycle that breaks it has another name. */
+  @ParameterizedTest
+  @CsvSource({"1, G-nonadjacent-process", "3, G-nonadjacent-realtime"})
+  void aLongForkThroughTheOrderOfTransactions(long reader, String name) {
+    begin(0, "[[:r 1 nil] [:r 2 nil]]");
+    begin(2, "[[:append 2 7]]");
+    run(1, "[[:append 1 5]]");
+    run(reader, "[[:r 2 nil]]");
+    end(2, "[[:append 2 7]]");
+    end(0, "[[:r 1 []] [:r 2 [7]]]");
+    assertThat(judge(SequentialModel.LIST_APPEND).kind().label()).isEqualTo(name);
   }
 
   /** Only time says that the value was old: another order of the transactions explains all. */

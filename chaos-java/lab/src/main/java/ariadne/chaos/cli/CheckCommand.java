@@ -24,8 +24,11 @@ import ariadne.command.Subcommand;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.ProviderNotFoundException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,8 +58,8 @@ public final class CheckCommand implements Subcommand {
       arity = "0..1",
       paramLabel = "FILE",
       description =
-          "A history from Ariadne or Jepsen in EDN, JSON or CSV, optionally compressed with gzip or"
-              + " zip; the directory of a test; or - for standard input.")
+          "A history from Ariadne or Jepsen in EDN, JSON or CSV, optionally compressed with gzip;"
+              + " the directory of a test, or a zip of it; or - for standard input.")
   private Path file;
 
   @Option(
@@ -167,6 +170,7 @@ public final class CheckCommand implements Subcommand {
     if (edn) {
       Map<Keyword, Object> results = new LinkedHashMap<>(ResultsFormatter.map(analysis.report()));
       results.put(Keyword.of("valid?"), ResultsFormatter.valid(analysis.verdict()));
+      analysis.history().source().ifPresent(source -> results.put(Keyword.of("source"), source));
       results.put(Keyword.of("oddities"), analysis.anomalies());
       System.out.println(Edn.pretty(results));
     } else {
@@ -203,8 +207,12 @@ public final class CheckCommand implements Subcommand {
   private TestAnalyzer.Analysis analyze(History history, Path found, Model checked)
       throws IOException {
     CheckOptions options = settings().options(history, CheckOptions.standard());
-    try {
-      return TestAnalyzer.analyze(history, found, checked, seconds, options, level.parse(checked));
+    try (FileSystem zip = history.zipEntry().isPresent() ? folderOf(found) : null) {
+      Path beside = history.zipEntry().isEmpty() ? found : null;
+      if (zip != null && Files.exists(zip.getPath(history.zipEntry().get()))) {
+        beside = zip.getPath(history.zipEntry().get());
+      }
+      return TestAnalyzer.analyze(history, beside, checked, seconds, options, level.parse(checked));
     } catch (BadHistoryException e) {
       throw e;
     } catch (RuntimeException e) {
@@ -212,6 +220,15 @@ public final class CheckCommand implements Subcommand {
         throw e;
       }
       throw ModelFile.failed(Path.of(model), e);
+    }
+  }
+
+  /** Opens a zip for the chains in it. Returns null for a pipe, or names such as {@code ./a}. */
+  private static FileSystem folderOf(Path zip) {
+    try {
+      return zip == null || !Files.isRegularFile(zip) ? null : FileSystems.newFileSystem(zip);
+    } catch (IOException | ProviderNotFoundException e) {
+      return null;
     }
   }
 

@@ -188,7 +188,7 @@ final class BadInputTest {
   @Test
   void aBinaryFileIsNoHistory() throws Exception {
     Path file = Files.write(directory.resolve("binary.edn"), new byte[] {(byte) 0xff, 0, 1, 2});
-    assertRejected(CommandOutput.of("check", file.toString()), "is it a history.edn?");
+    assertRejected(CommandOutput.of("check", file.toString()), "is not UTF-8 text");
   }
 
   @Test

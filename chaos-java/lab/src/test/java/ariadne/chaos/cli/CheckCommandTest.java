@@ -141,6 +141,14 @@ final class CheckCommandTest {
   }
 
   @Test
+  void aZipIsCheckedWithItsChainsAndNamesItsEntry() throws Exception {
+    String zip = "../../recordings/f4683ab4/test.zip";
+    assertThat(CommandOutput.of("check", zip).out())
+        .startsWith(":valid? false\n")
+        .contains("history    read       " + zip + ", entry history.edn\n", "integrity  passed");
+  }
+
+  @Test
   void aHistoryInJson(@TempDir Path directory) throws Exception {
     Path file =
         Files.writeString(
@@ -228,10 +236,12 @@ final class CheckCommandTest {
         Files.writeString(
             directory.resolve("history.edn"),
             """
+            {:process 0, :type :invoke, :f :write, :value 3}
+            {:process 0, :type :ok, :f :write, :value 3}
             {:process 0, :type :invoke, :f :cas, :value [1 2]}
             {:process 0, :type :fail, :f :cas, :value [1 2]}
             {:process 1, :type :invoke, :f :read, :value nil}
-            {:process 1, :type :ok, :f :read, :value nil}
+            {:process 1, :type :ok, :f :read, :value 3}
             """);
     CommandOutput output = CommandOutput.of("check", history.toString());
     assertThat(output.out())
@@ -318,7 +328,8 @@ final class CheckCommandTest {
     assertThat(CommandOutput.of("check", history.toString()).out())
         .startsWith(":valid? false\nRead by process 1 returned nil (nothing); but process 0 had")
         .contains("add --nil-unknown");
-    assertThat(CommandOutput.of("check", "--nil-unknown", history.toString()).exitCode()).isZero();
+    assertThat(CommandOutput.of("check", "--nil-unknown", history.toString()).out())
+        .startsWith(":valid? :unknown\nnothing was read");
     String first = read.lines().skip(2).collect(Collectors.joining("\n"));
     Files.writeString(history, first.formatted("\"new\""));
     assertThat(CommandOutput.of("check", history.toString()).exitCode()).isEqualTo(1);

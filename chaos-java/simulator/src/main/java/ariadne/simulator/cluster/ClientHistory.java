@@ -560,7 +560,7 @@ final class ClientHistory {
             History.of(withOtherChanges()),
             SequentialModel.CAS_REGISTER,
             BUDGET,
-            new CheckOptions(false, 0, List.of(), 1, () -> time[0] += 1000));
+            new CheckOptions(false, 0, "", List.of(), 1, () -> time[0] += 1000));
     if (report.verdict() instanceof Verdict.Invalid invalid) {
       throw new Violation("not linearizable: " + invalid.counterexample().sentence());
     } else if (report.claimedOrderIsWrong()) {

@@ -109,7 +109,13 @@ public record FindingText(Evidence evidence, Contract contract) {
       case G1C, G1C_PROCESS, G1C_REALTIME -> "circular information flow";
       case G_SINGLE -> "read skew";
       case G_SINGLE_PROCESS, G_SINGLE_REALTIME -> "stale read";
-      case G_NONADJACENT, G2, G2_PROCESS, G2_REALTIME -> "anti-dependency cycle";
+      case G_NONADJACENT,
+          G_NONADJACENT_PROCESS,
+          G_NONADJACENT_REALTIME,
+          G2,
+          G2_PROCESS,
+          G2_REALTIME ->
+          "anti-dependency cycle";
       default -> kind.label();
     };
   }
