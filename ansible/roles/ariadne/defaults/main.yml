@@ -56,7 +56,6 @@ ariadne_log: keep
 # With "ariadne_log: archive", a node deletes its oldest blocks above this size. Empty for no limit.
 ariadne_archive_retention_bytes: ""
 # The time after which a node checks a file of its history again. Empty for one day.
-# Release 0.5.0 rejects this setting and the previous one, so empty both before a rollback.
 ariadne_scrub_seconds: ""
 
 # Reserved disk space, so that reads and deletes still work when the disk is full.

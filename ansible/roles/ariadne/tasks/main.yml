@@ -112,10 +112,7 @@
       {{ ariadne_scaled }} /opt/ariadne/current/bin/ariadne-node status
       --wait-history {{ ariadne_history_seconds | int * ariadne_timeout_scale | int }}
       --cluster-file /etc/ariadne/cluster.properties
-  register: history_wait
   changed_when: false
-  # Older releases lack the option, and copy nothing.
-  failed_when: history_wait.rc != 0 and 'unknown option' not in history_wait.stderr | lower
   when:
     - not ariadne_machine.formatted
     - format_others | length > 0

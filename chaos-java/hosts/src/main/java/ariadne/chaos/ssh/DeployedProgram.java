@@ -320,11 +320,10 @@ final class DeployedProgram implements RemoteProgram {
     String removeFiles =
         """
         for test in lab jepsen; do
-          [ -e /etc/ariadne/$test.properties ] || [ -e %1$s/$test.conf ] || continue
+          [ -e /etc/ariadne/$test.properties ] || [ -e %s/$test.conf ] || continue
           rm -rf --one-file-system /var/lib/ariadne/$test /var/log/ariadne/$test.log &&
             rm -f /etc/ariadne/$test.properties
         done
-        rm -f /etc/ariadne/lab.env
         """
             .formatted(DROP_INS);
     String start =

@@ -171,7 +171,6 @@ final class DeployedProgramTest {
         List.of(
             "running",
             DROP_INS + "jepsen.conf",
-            "etc/ariadne/lab.env",
             "etc/ariadne/jepsen.properties",
             "var/lib/ariadne/jepsen/data/log",
             "var/log/ariadne/jepsen.log")) {
