@@ -9,7 +9,6 @@ import ariadne.transport.Endpoint;
 import ariadne.wire.ClientRequest;
 import ariadne.wire.ClientResponse;
 import ariadne.wire.Frame;
-import ariadne.wire.FrameCodec;
 import ariadne.wire.TransactionCodec;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -310,13 +309,6 @@ final class ClientProtocol {
       operation.request = new ClientRequest.Submit(transaction);
       operation.sentBytes = transaction.length;
       sentBytes += transaction.length;
-    } else if (endpoint(attempt).version < FrameCodec.firstVersionWith(operation.request)) {
-      onAttemptFailed(
-          attempt,
-          FailureReason.BAD_REQUEST,
-          endpoint(attempt).name + " runs an older release; upgrade it",
-          -1);
-      return;
     }
     attempt.sent = true;
     endpoint(attempt).onRequestSent(nanoClock.getAsLong());

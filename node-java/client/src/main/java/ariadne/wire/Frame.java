@@ -59,7 +59,7 @@ public sealed interface Frame {
      */
     public HelloResponse responseFrom(int newest, String nodeCluster, int nodeId, long height) {
       String why = "";
-      if (version < FrameCodec.FIRST_VERSION || version > newest) {
+      if (version < FrameCodec.OLDEST_VERSION || version > newest) {
         why = "you speak version " + version + ", this node speaks " + newest;
       } else if (!isMeantFor(nodeCluster)) {
         why = "you want cluster '" + cluster + "', this is cluster '" + nodeCluster + "'";
@@ -101,7 +101,7 @@ public sealed interface Frame {
     private static final Pattern OTHER_VERSION =
         Pattern.compile("you speak version \\d+, this node speaks (\\d{1,9})");
 
-    /** The layout of a handshake is fixed, so this is text too. Older clients ignore it. */
+    /** The layout of a handshake is fixed, so this is text too. */
     private static final Pattern SLOWED = Pattern.compile("timeouts times ([1-9]\\d{0,2})");
 
     public HelloResponse(boolean ok, int node, String why) {
@@ -130,7 +130,7 @@ public sealed interface Frame {
     public int versionInsteadOf(int refused) {
       Matcher spoken = OTHER_VERSION.matcher(why);
       int version = !ok && spoken.matches() ? Integer.parseInt(spoken.group(1)) : 0;
-      return version >= FrameCodec.FIRST_VERSION && version < refused ? version : 0;
+      return version >= FrameCodec.OLDEST_VERSION && version < refused ? version : 0;
     }
   }
 
@@ -156,9 +156,9 @@ public sealed interface Frame {
    * @param decided height up to which it knows the chain to be decided
    * @param hash of the block there
    * @param full why it has no room for more, for clients to read; empty while it has
-   * @param applied height up to which it has executed the blocks; 0 in version 10
+   * @param applied height up to which it has executed the blocks
    * @param stateHash of its state after that block, see {@link ariadne.kv.Store#stateHash}
-   * @param address of the member in the chain; empty if the chain has none, and before version 12
+   * @param address of the member in the chain; empty if the chain has none
    */
   record MemberState(
       boolean watched,

@@ -13,24 +13,11 @@ import java.util.List;
  * it has no state.
  */
 public final class FrameCodec {
-  /**
-   * The newest version. A change of any frame but those of the handshake makes a new one. All
-   * versions since {@link #FIRST_VERSION} are spoken, so that nodes of neighbouring releases serve
-   * together.
-   */
+  /** The newest version. A change of any frame but those of the handshake makes a new one. */
   public static final int VERSION = 14;
 
-  /** That of the first release. {@link Frame.MemberState} says nothing of the state. */
-  public static final int FIRST_VERSION = 10;
-
-  /** Before it, {@link Frame.MemberState} does not say where the member is. */
-  private static final int ADDRESS_VERSION = 12;
-
-  /** The first frame version with requests for receipts. */
-  private static final int RECEIPT_VERSION = 13;
-
-  /** The first frame version with requests to scrub and to refetch history. */
-  private static final int SCRUB_VERSION = 14;
+  /** The oldest version that is spoken. A rolling upgrade needs that of the previous release. */
+  static final int OLDEST_VERSION = 14;
 
   private static final int MAGIC = 0x41726961;
   private static final int HELLO = 0x01;
@@ -84,22 +71,9 @@ public final class FrameCodec {
     txns = other.txns;
   }
 
-  /** The same for a connection of another version. */
+  /** The same codec for a connection whose handshake has agreed on this version. */
   public FrameCodec ofVersion(int spoken) {
-    if (spoken < FIRST_VERSION || spoken > VERSION) {
-      throw new IllegalArgumentException("version " + spoken + " of the frames");
-    }
     return spoken == version ? this : new FrameCodec(this, spoken);
-  }
-
-  /** The oldest version that has this request. An older node would close the connection. */
-  public static int firstVersionWith(ClientRequest request) {
-    if (request instanceof ClientRequest.Scrub || request instanceof ClientRequest.Refetch) {
-      return SCRUB_VERSION;
-    }
-    return request instanceof ClientRequest.Attest || request instanceof ClientRequest.AskKey
-        ? RECEIPT_VERSION
-        : FIRST_VERSION;
   }
 
   public int version() {
@@ -228,9 +202,9 @@ public final class FrameCodec {
               in.natural(),
               BlockCodec.readHash(in),
               in.text(text),
-              version > FIRST_VERSION ? in.natural() : 0,
-              version > FIRST_VERSION ? in.i64() : 0,
-              version >= ADDRESS_VERSION ? in.text(text) : "");
+              in.natural(),
+              in.i64(),
+              in.text(text));
       case LEASE_PROBE -> new Frame.LeaseProbe(MessageCodec.readBallot(in), in.natural());
       case LEASE_CLOCK ->
           new Frame.LeaseClock(
@@ -251,13 +225,10 @@ public final class FrameCodec {
 
   private void encodeMemberState(ByteWriter out, Frame.MemberState state) {
     BlockCodec.writeHash(out.flag(state.watched()).i64(state.decided()), state.hash())
-        .text(state.full(), limits.textBytes());
-    if (version > FIRST_VERSION) {
-      out.i64(state.applied()).i64(state.stateHash());
-    }
-    if (version >= ADDRESS_VERSION) {
-      out.text(state.address(), limits.textBytes());
-    }
+        .text(state.full(), limits.textBytes())
+        .i64(state.applied())
+        .i64(state.stateHash())
+        .text(state.address(), limits.textBytes());
   }
 
   private void encodeRequest(ByteWriter out, long requestId, ClientRequest request) {

@@ -14,15 +14,12 @@ import java.util.Map;
 public record NodeHistory(HeightSet stored, HeightSet served, HeightSet missing, boolean indexing) {
   static final int MAX_RANGE_BYTES = 40;
 
-  /** Older releases and nodes with {@code log=drop} report only their log. */
+  /** A node with {@code log=drop} reports only its log. */
   public static NodeHistory of(ClientResponse.StatusReport status) {
     if (!status.has(StatusField.HISTORY)) {
       long start = Math.max(1, status.get(StatusField.LOG_START));
-      // The log of a restored cluster begins at 2. Older releases do not list snapshot 1.
-      boolean restored =
-          start == 2
-              && (!status.has(StatusField.SNAPSHOTS)
-                  || status.get(StatusField.SNAPSHOTS).contains(1L));
+      // The log of a restored cluster begins at 2.
+      boolean restored = start == 2 && status.get(StatusField.SNAPSHOTS).contains(1L);
       HeightSet log = HeightSet.of(restored ? 1 : start, status.get(StatusField.APPLIED));
       return new NodeHistory(log, log, HeightSet.EMPTY, false);
     }

@@ -36,7 +36,7 @@ public final class StatusField<T> {
   public static final StatusField<String> STATE_HASH = text("state-hash");
   public static final StatusField<Integer> RULES = integer("rules", 0);
 
-  /** The newest execution rules that it knows. The first release does not report them. */
+  /** The newest execution rules that it knows. */
   public static final StatusField<Integer> KNOWN_RULES = integer("known-rules", 1);
 
   public static final StatusField<Integer> EPOCH = integer("epoch", 0);
@@ -66,7 +66,7 @@ public final class StatusField<T> {
   /** For display: the height of the newest snapshot, and the last error. */
   public static final StatusField<String> SNAPSHOT = text("snapshot");
 
-  /** The heights of its intact snapshots, lowest first. Older releases do not report them. */
+  /** The heights of its intact snapshots, lowest first. */
   public static final StatusField<List<Long>> SNAPSHOTS =
       new StatusField<>(
           "snapshots",

@@ -22,7 +22,7 @@ public record StorageStatus(
     int damagedLogFiles,
     int damagedSnapshots,
     long archiveBytes) {
-  /** Empty for older releases, and for nodes with {@code log=drop}. */
+  /** Empty for a node with {@code log=drop}. */
   public static Optional<StorageStatus> of(ClientResponse.StatusReport status) {
     if (!status.has(StatusField.VERIFIED)) {
       return Optional.empty();

@@ -335,22 +335,23 @@ class ClientProtocolTest {
 
   @Test
   void greetsAnOlderNodeAgainInItsVersion() {
+    driver = new ProtocolTestDriver(ProtocolTestDriver.settings(), FrameCodec.VERSION + 1);
     driver.reachable.clear();
     var put = driver.put("a");
     driver.protocol.onConnected(0);
     Frame.Hello first = driver.hellos.getLast();
-    driver.protocol.onFrame(0, first.responseFrom(10, "blue", 1, 0));
+    driver.protocol.onFrame(0, first.responseFrom("blue", 1, 0));
     assertThat(driver.dialed).containsExactly(0, 0);
     driver.reachable.add(0);
     driver.acceptConnections();
-    assertThat(driver.hellos.getLast().version()).isEqualTo(10);
+    assertThat(driver.hellos.getLast().version()).isEqualTo(FrameCodec.VERSION);
     driver.respond(driver.nextReceived(), DONE);
     assertThat(outcome(put)).isInstanceOf(Outcome.Ok.class);
     driver.closeConnection(0);
     driver.put("b");
     assertThat(driver.hellos.getLast().version())
         .as("the node may be a newer one now")
-        .isEqualTo(FrameCodec.VERSION);
+        .isEqualTo(FrameCodec.VERSION + 1);
   }
 
   @Test

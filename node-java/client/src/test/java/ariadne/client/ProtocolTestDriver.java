@@ -54,9 +54,13 @@ final class ProtocolTestDriver implements ClientConnections {
   private int next;
 
   ProtocolTestDriver(ClientSettings settings) {
+    this(settings, FrameCodec.VERSION);
+  }
+
+  ProtocolTestDriver(ClientSettings settings, int newestVersion) {
     protocol =
         new ClientProtocol(
-            settings, transactions, FrameCodec.VERSION, this, () -> nanos, () -> ++lastSession);
+            settings, transactions, newestVersion, this, () -> nanos, () -> ++lastSession);
   }
 
   /** Three nodes, 1,000 ms an operation, 300 ms an attempt, 10 ms before the second. */

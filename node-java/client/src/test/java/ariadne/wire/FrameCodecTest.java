@@ -25,27 +25,18 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class FrameCodecTest {
   private static final long GOLDEN_SEED = 126;
   private final FrameCodec codec = new FrameCodec(WireLimits.STANDARD, SampleFrames.HASHER);
 
-  /**
-   * What earlier releases wrote: their nodes and clients need these bytes. So the lines of these
-   * files never change.
-   */
-  @ParameterizedTest
-  @ValueSource(ints = {10, 11, 12})
-  void framesOfEarlierReleasesAreReadAndWrittenAgain(int version) throws Exception {
-    FrameCodec older = codec.ofVersion(version);
-    List<String> lines = lines(version);
-    assertThat(lines).hasSizeGreaterThanOrEqualTo(recorded(version).size());
-    for (String line : lines) {
+  /** A rolling upgrade needs these bytes, so the lines of the file never change. */
+  @Test
+  void recordedFramesAreReadAndWrittenAgain() throws Exception {
+    for (String line : lines()) {
       String[] parts = line.split(" ", 2);
-      Frame frame = older.decode(ByteBuffer.wrap(HexFormat.of().parseHex(parts[1])));
-      assertThat(HexFormat.of().formatHex(older.encode(frame))).as(parts[0]).isEqualTo(parts[1]);
+      Frame frame = codec.decode(ByteBuffer.wrap(HexFormat.of().parseHex(parts[1])));
+      assertThat(HexFormat.of().formatHex(codec.encode(frame))).as(parts[0]).isEqualTo(parts[1]);
     }
   }
 
@@ -289,36 +280,33 @@ class FrameCodecTest {
 
   @Test
   void aDialerTakesTheVersionOfAnOlderNode() {
-    Frame.Hello hello = new Frame.Hello(11, "blue", Frame.DialerKind.PEER, 2, "n2");
-    Frame.HelloResponse refusal = hello.responseFrom(10, "blue", 1, 0);
+    Frame.Hello hello = new Frame.Hello(15, "blue", Frame.DialerKind.PEER, 2, "n2");
+    Frame.HelloResponse refusal = hello.responseFrom(14, "blue", 1, 0);
     assertThat(refusal.ok()).isFalse();
     assertThat(refusal.why())
-        .as("the words of the first release")
-        .isEqualTo("you speak version 11, this node speaks 10");
-    assertThat(refusal.versionInsteadOf(11)).isEqualTo(10);
-    assertThat(refusal.versionInsteadOf(10)).as("it would go on for ever").isZero();
-    assertThat(hello.responseFrom("red", 1, 0).versionInsteadOf(11)).isZero();
-    assertThat(hello.responseFrom("blue", 1, 0).versionInsteadOf(11)).isZero();
-    for (String spoken : List.of("9", "11", "12", "-1", "10 or 11", "99999999999")) {
-      String why = "you speak version 11, this node speaks " + spoken;
-      assertThat(new Frame.HelloResponse(false, 1, why).versionInsteadOf(11)).as(why).isZero();
+        .as("the words of every release")
+        .isEqualTo("you speak version 15, this node speaks 14");
+    assertThat(refusal.versionInsteadOf(15)).isEqualTo(14);
+    assertThat(refusal.versionInsteadOf(14)).as("it would go on for ever").isZero();
+    assertThat(hello.responseFrom(15, "red", 1, 0).versionInsteadOf(15)).isZero();
+    assertThat(hello.responseFrom(15, "blue", 1, 0).versionInsteadOf(15)).isZero();
+    for (String spoken : List.of("13", "15", "16", "-1", "14 or 15", "99999999999")) {
+      String why = "you speak version 15, this node speaks " + spoken;
+      assertThat(new Frame.HelloResponse(false, 1, why).versionInsteadOf(15)).as(why).isZero();
     }
   }
 
-  /** One frame of each type in the newest version. */
-  private static Map<String, byte[]> golden() throws IOException {
-    Map<String, byte[]> golden = recorded(10);
-    golden.putAll(recorded(11));
-    golden.putAll(recorded(12));
-    golden.putAll(recorded(13));
-    golden.putAll(recorded(14));
-    return golden;
+  @Test
+  void aDialerOfARetiredVersionIsRefused() {
+    Frame.Hello hello = new Frame.Hello(13, "blue", Frame.DialerKind.PEER, 2, "n2");
+    assertThat(hello.responseFrom("blue", 1, 0))
+        .isEqualTo(new Frame.HelloResponse(false, 1, "you speak version 13, this node speaks 14"));
   }
 
-  /** The frames that a version has changed, the first of each type. */
-  private static Map<String, byte[]> recorded(int version) throws IOException {
+  /** The first recorded frame of each type. */
+  private static Map<String, byte[]> golden() throws IOException {
     Map<String, byte[]> golden = new LinkedHashMap<>();
-    for (String line : lines(version)) {
+    for (String line : lines()) {
       String[] parts = line.split(" ", 2);
       golden.putIfAbsent(parts[0], HexFormat.of().parseHex(parts[1]));
     }
@@ -326,8 +314,8 @@ class FrameCodecTest {
   }
 
   /** Each line has a type and the bytes of a frame. */
-  private static List<String> lines(int version) throws IOException {
-    String file = "frames-" + version + ".txt";
+  private static List<String> lines() throws IOException {
+    String file = "frames-" + FrameCodec.VERSION + ".txt";
     try (InputStream in = FrameCodecTest.class.getResourceAsStream(file)) {
       return new String(in.readAllBytes(), StandardCharsets.US_ASCII).lines().toList();
     }

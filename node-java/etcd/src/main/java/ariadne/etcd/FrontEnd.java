@@ -96,7 +96,6 @@ final class FrontEnd implements Closeable {
                 calls,
                 new MemoryInterceptor(ReadBudget.besideQuota(config.quotaBytes()))),
             new Monitoring(nodes, new Metrics(headers, node.metrics(), forces, calls)));
-    SnapshotDownload.deleteStagedFiles(config.dataParent());
     port.start();
     timer.scheduleWithFixedDelay(this::updateStatus, 0, STATUS_MILLIS, TimeUnit.MILLISECONDS);
   }

@@ -7,10 +7,6 @@ import io.grpc.stub.ServerCallStreamObserver;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -32,24 +28,6 @@ final class SnapshotDownload {
   SnapshotDownload(ResponseHeaders headers, ServerCallStreamObserver<SnapshotResponse> client) {
     this.headers = headers;
     this.client = client;
-  }
-
-  /** Deletes the files that releases before 0.4.0 left behind when killed during a download. */
-  static void deleteStagedFiles(Path directory) {
-    try (DirectoryStream<Path> folders = Files.newDirectoryStream(directory, "snapshot-*")) {
-      for (Path folder : folders) {
-        Path file = folder.resolve("db");
-        // A backup that an operator saved here ends with a hash, not with a whole page.
-        if (folder.getFileName().toString().matches("snapshot-\\d{15,20}")
-            && Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)
-            && (!Files.exists(file) || Files.size(file) % BoltLayout.PAGE_BYTES == 0)) {
-          Files.deleteIfExists(file);
-          Files.delete(folder);
-        }
-      }
-    } catch (IOException e) {
-      LOG.warn("can't delete the remains of a snapshot download: {}", e.toString());
-    }
   }
 
   /** Sends from a thread of its own. The future completes when the versions are no longer used. */

@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,24 +51,5 @@ class SnapshotDownloadTest {
       }
       assertThat(EtcdSnapshot.read(backup).keyValues()).hasSize(20);
     }
-  }
-
-  @Test
-  void aStartDeletesStagedFilesOfOldReleasesButNoBackup() throws Exception {
-    Map<String, Integer> sizes =
-        Map.of(
-            "snapshot-1234567890123456789",
-            4096,
-            "snapshot-1798531200000000000",
-            4096 + 32,
-            "snapshot-20261229",
-            4096);
-    for (Map.Entry<String, Integer> folder : sizes.entrySet()) {
-      Files.write(
-          Files.createDirectory(dir.resolve(folder.getKey())).resolve("db"),
-          new byte[folder.getValue()]);
-    }
-    new ServedNode(dir).close();
-    assertThat(snapshotFolders()).containsOnly("snapshot-1798531200000000000", "snapshot-20261229");
   }
 }

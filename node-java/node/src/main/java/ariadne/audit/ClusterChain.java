@@ -34,7 +34,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -227,7 +226,7 @@ public final class ClusterChain extends RetainedChain {
     }
   }
 
-  /** Older nodes list no snapshots, so this tries the exact height and each node's newest. */
+  /** Asks each node for the snapshot at this height, and for its newest. */
   @Override
   SnapshotCopy snapshotFrom(long height) {
     List<CompletableFuture<SnapshotOffer>> offers = new ArrayList<>();
@@ -330,18 +329,14 @@ public final class ClusterChain extends RetainedChain {
     List<SnapshotCopy> snapshots(Consumer<StateFinding> problems) {
       List<SnapshotCopy> copies = new ArrayList<>();
       try {
-        Optional<List<Long>> listed = snapshotHeights();
-        if (listed.isEmpty()) {
-          problems.accept(problem(0, StateVerdict.UNLISTED, ""));
-        }
-        for (long height : listed.orElse(List.of(0L))) {
+        for (long height : snapshotHeights()) {
           SnapshotOffer found = askForSnapshot(client, height).join();
           if (found != null) {
             decided = Math.max(decided, found.snapshot.height());
             copies.add(copyOf(node, found));
-          } else if (listed.isPresent()) {
+          } else {
             problems.accept(
-                snapshotHeights().orElse(List.of()).contains(height)
+                snapshotHeights().contains(height)
                     ? problem(height, StateVerdict.UNAVAILABLE, "the node did not send it")
                     : problem(height, StateVerdict.DELETED, ""));
           }
@@ -352,12 +347,8 @@ public final class ClusterChain extends RetainedChain {
       return copies;
     }
 
-    /** Empty for an older release. */
-    private Optional<List<Long>> snapshotHeights() throws IOException {
-      ClientResponse.StatusReport status = await(client.status());
-      return status.has(StatusField.SNAPSHOTS)
-          ? Optional.of(status.get(StatusField.SNAPSHOTS))
-          : Optional.empty();
+    private List<Long> snapshotHeights() throws IOException {
+      return await(client.status()).get(StatusField.SNAPSHOTS);
     }
 
     private StateFinding problem(long height, StateVerdict verdict, String detail) {

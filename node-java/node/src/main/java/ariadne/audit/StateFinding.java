@@ -38,9 +38,7 @@ public record StateFinding(
     /** Not checked: the node or the disk did not respond. */
     UNAVAILABLE,
     /** Not checked: the node deleted the snapshot before the replay reached it. */
-    DELETED,
-    /** Not checked: an older release offers only its newest snapshot. */
-    UNLISTED;
+    DELETED;
 
     public boolean isFailure() {
       return this == DIFFERS || this == DAMAGED || this == ALARM;

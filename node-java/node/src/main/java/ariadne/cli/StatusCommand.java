@@ -43,8 +43,7 @@ public final class StatusCommand extends ClusterCommand {
     HistoryWait wait = new HistoryWait(session);
     ClusterStatus status = wait.await(TimeUnit.SECONDS.toNanos(waitSeconds));
     for (String node : wait.unverifiedNodes()) {
-      printer.printWarning(
-          node + " has not verified its blocks: it runs an older release, or has log=drop");
+      printer.printWarning(node + " has not verified its blocks: it has log=drop");
     }
     return status;
   }

@@ -36,7 +36,6 @@ public final class StateFindingText {
           case RESTORED -> "not checked: it is the restored state, which precedes this chain";
           case UNAVAILABLE -> "not checked: " + detail;
           case DELETED -> "not checked: the node has deleted it meanwhile";
-          case UNLISTED -> "older ones not checked: this member's release does not list them";
         };
   }
 

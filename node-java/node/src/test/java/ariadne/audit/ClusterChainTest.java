@@ -261,10 +261,9 @@ class ClusterChainTest {
   @Test
   void snapshotsThatWereNotComparedAreNamed() throws Exception {
     first.snapshot(5);
-    first.status.put("snapshots", null);
     second.snapshot(6);
     second.refused = ClientRequest.FetchSnapshot.class;
-    assertThat(findings()).contains("n1 0 UNLISTED", "n1 5 MATCHES", "n2 6 UNAVAILABLE");
+    assertThat(findings()).contains("n1 5 MATCHES", "n2 6 UNAVAILABLE");
     List<StateFinding> problems = new ArrayList<>();
     try (ClusterChain source = open(true)) {
       first.refused = ClientRequest.class;
@@ -365,11 +364,9 @@ class ClusterChainTest {
 
   @Test
   void aSnapshotThatDoesNotExistIsNotUnavailable() throws Exception {
-    first.status.put("snapshots", null);
     second.snapshot(6);
     second.beforeFetch = second.snapshots::clear;
-    assertThat(findings())
-        .containsExactly("n1 0 UNLISTED", "n1 9 MATCHES", "n2 6 DELETED", "n2 9 MATCHES");
+    assertThat(findings()).containsExactly("n1 9 MATCHES", "n2 6 DELETED", "n2 9 MATCHES");
   }
 
   @Test

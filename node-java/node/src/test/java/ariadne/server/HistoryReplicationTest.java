@@ -50,9 +50,10 @@ class HistoryReplicationTest {
     Map<String, String> joined = node("81-100", "81-100", "1-80");
     assertThat(of(node("1-100", "81-100", "none"), joined).isComplete()).isTrue();
     assertThat(of(COMPLETE, node("81-100", "81-100", "none")).isComplete()).isTrue();
-    Map<String, String> olderRelease = Map.of("applied", "100", "log-start", "70");
-    assertThat(of(olderRelease, joined).pending("n2")).hasToString("70-80");
+    Map<String, String> dropsItsLog = Map.of("applied", "100", "log-start", "70");
+    assertThat(of(dropsItsLog, joined).pending("n2")).hasToString("70-80");
     Map<String, String> restored = new HashMap<>(Map.of("applied", "100", "log-start", "2"));
+    restored.put("snapshots", "1,90");
     assertThat(of(restored, joined).pending("n2")).hasToString("1-80");
     restored.put("snapshots", "90");
     assertThat(of(restored, joined).pending("n2")).hasToString("2-80");

@@ -306,10 +306,10 @@ class MemberChangesTest extends ThreeNodeFixture {
     assertThat(cluster.refusal(cluster.add("n4"))).contains("n4 is recovering from a damaged disk");
   }
 
-  /** A node of the first release does not say which rules it knows. */
   @Test
   void aNodeThatDoesNotKnowTheRulesIsRefused() throws Exception {
-    startFakeNode(Map.of("node", "n4", "id", "4", "decided", "9", "epoch", "0"));
+    startFakeNode(
+        Map.of("node", "n4", "id", "4", "decided", "9", "epoch", "0", "known-rules", "1"));
     assertThat(cluster.refusal(cluster.add("n4")))
         .contains("n4 does not know rules " + ExecutionRules.NEWEST + " of execution");
   }

@@ -11,9 +11,7 @@ import ariadne.client.ReceiptedWrite;
 import ariadne.kv.Bytes;
 import ariadne.kv.Command;
 import ariadne.kv.OperationId;
-import ariadne.kv.Result;
 import ariadne.kv.ResultKind;
-import ariadne.paxos.Hasher;
 import ariadne.receipt.Receipt;
 import ariadne.receipt.SigningKey;
 import ariadne.receipt.TrustedKeys;
@@ -22,8 +20,6 @@ import ariadne.settings.Environment;
 import ariadne.settings.NodeLimits;
 import ariadne.wire.ClientRequest;
 import ariadne.wire.ClientResponse;
-import ariadne.wire.FrameCodec;
-import ariadne.wire.WireLimits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -201,21 +197,6 @@ class ReceiptSignerTest extends ThreeNodeFixture {
     assertThat(receipt(PUT).verify(cluster.ok(client.memberKeys()).trusted()))
         .extracting(VerifierKey::member)
         .containsExactly("n3/3", "n4/4");
-  }
-
-  @Test
-  void nodesOfFrameVersion12ExecuteTheWriteWithoutAReceipt() throws Exception {
-    cluster.factory =
-        new NodeFactory() {
-          @Override
-          public FrameCodec frames(WireLimits limits, Hasher hasher) {
-            return super.frames(limits, hasher).ofVersion(12);
-          }
-        };
-    cluster.restartAll();
-    ReceiptedWrite write = cluster.ok(client.writeWithReceipt(PUT));
-    assertThat(write.executed().result()).isEqualTo(new Result.Done());
-    assertThat(write.whyMissing()).contains("runs an older release");
   }
 
   /** A second signer of the leader's writes. Its background work runs only on demand. */

@@ -27,14 +27,18 @@ import org.junit.jupiter.api.io.TempDir;
 class RulesUpgradeTest {
   private static final int SECONDS = (int) (1000 / Node.TICK_MILLIS);
 
-  /** A node of the first release: it knows the first rules only, and speaks version 10. */
-  private static final NodeFactory OLD_NODE =
+  /** A node of a later release, which offers the next version of the frames. */
+  private static final NodeFactory LATER_NODE =
       new NodeFactory() {
         @Override
         public FrameCodec frames(WireLimits limits, Hasher hasher) {
-          return super.frames(limits, hasher).ofVersion(10);
+          return super.frames(limits, hasher).ofVersion(FrameCodec.VERSION + 1);
         }
+      };
 
+  /** A node that knows the first rules only. */
+  private static final NodeFactory OLD_NODE =
+      new NodeFactory() {
         @Override
         public Store store(SessionLimits limits, ClusterConfig first) {
           return new Store(limits, first) {
@@ -136,8 +140,10 @@ class RulesUpgradeTest {
   @Test
   void clientsAndNodesOfBothVersionsServeTogether() throws Exception {
     startWithOld("n1", "n2");
-    FrameCodec newest = cluster.clientCodec;
-    for (FrameCodec codec : List.of(newest, newest.ofVersion(10))) {
+    cluster.stop("n3");
+    startAs(LATER_NODE, "n3");
+    FrameCodec current = cluster.clientCodec;
+    for (FrameCodec codec : List.of(current, current.ofVersion(FrameCodec.VERSION + 1))) {
       cluster.clientCodec = codec;
       for (String node : List.of("n1", "n2", "n3")) {
         AriadneClient client = cluster.client(MemoryCluster.settings(List.of(node)));

@@ -27,8 +27,6 @@ import ariadne.server.SigningKeySource;
 import ariadne.server.Watchers;
 import ariadne.settings.Environment;
 import ariadne.settings.NodeConfig;
-import ariadne.wire.FrameCodec;
-import ariadne.wire.WireLimits;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
@@ -45,7 +43,7 @@ final class InstrumentedNodeFactory extends NodeFactory {
   private final SimulatedFileSystem fileSystem;
   private final Executor archiveThread;
 
-  /** Whether the node is one of the first release: in what it speaks, and in the rules it knows. */
+  /** Whether the node knows only the execution rules of the first release. */
   private final boolean firstRelease;
 
   private Replica replica;
@@ -131,12 +129,6 @@ final class InstrumentedNodeFactory extends NodeFactory {
               }
             };
     return store;
-  }
-
-  @Override
-  public FrameCodec frames(WireLimits limits, Hasher hasher) {
-    FrameCodec newest = nodeFactory.frames(limits, hasher);
-    return firstRelease ? newest.ofVersion(FrameCodec.FIRST_VERSION) : newest;
   }
 
   @Override

@@ -45,9 +45,7 @@ final class NodeInspector implements ConnectionHandler {
   NodeInspector(SimulatedCluster cluster, SimulatedMachine machine) {
     this.cluster = cluster;
     this.machine = machine;
-    this.codec =
-        new FrameCodec(cluster.plan().limits().wire(), new Sha256Hasher())
-            .ofVersion(FrameCodec.FIRST_VERSION);
+    this.codec = new FrameCodec(cluster.plan().limits().wire(), new Sha256Hasher());
   }
 
   void afterTurn(ConnectionHandler port) {

@@ -63,19 +63,14 @@ public final class Trace {
       try {
         events.accept(
             new Event.FrameDelivered(
-                eventQueue.nowMicros(), sentMicros, from, connection.remote, decode(payload)));
+                eventQueue.nowMicros(),
+                sentMicros,
+                from,
+                connection.remote,
+                codec.decode(ByteBuffer.wrap(payload))));
       } catch (WireException e) {
         throw new IllegalStateException("a node sent an invalid frame", e);
       }
-    }
-  }
-
-  /** Of the newest version, or of that of the first release. */
-  private Frame decode(byte[] payload) throws WireException {
-    try {
-      return codec.decode(ByteBuffer.wrap(payload));
-    } catch (WireException e) {
-      return codec.ofVersion(FrameCodec.FIRST_VERSION).decode(ByteBuffer.wrap(payload));
     }
   }
 
