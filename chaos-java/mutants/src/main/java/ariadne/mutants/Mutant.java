@@ -1,5 +1,7 @@
 package ariadne.mutants;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import ariadne.etcd.FrontEndMutants;
 import ariadne.kv.AppliedAgainStore;
 import ariadne.kv.DeletedCountsStore;
@@ -39,6 +41,9 @@ import ariadne.server.SnapshotBlindWatchers;
 import ariadne.simulator.cluster.SimulatedAction.SetWallClock;
 import ariadne.simulator.cluster.SimulationSchedule;
 import ariadne.simulator.cluster.SimulationSchedule.ScheduledAction;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -54,45 +59,37 @@ enum Mutant {
   STALE_READS(
       "reads are answered from local state, without confirmation",
       LabResult.CATCHES,
-      1,
       MutantFactory.protocol(ReadMutants.localReads())),
   UNCONFIRMED_READS(
       "a leader reads without asking whether it leads",
       LabResult.BY_CHANCE,
-      83,
       MutantFactory.protocol(ReadMutants.unconfirmedReads())),
   WALL_CLOCK_LEASE(
       "a leader reads under a lease that its wall clock measures",
       LabResult.BY_CHANCE,
-      17,
       MutantFactory.wallClockLease()),
   INDEX_OUTLIVES_BALLOT(
       "a read index is used after its leader changed",
       "etcd#20418",
       LabResult.TOO_RARE,
-      701,
       MutantFactory.protocol(ReadMutants.indexAfterItsBallot())),
   READ_BEFORE_OWN_BLOCK(
       "a new leader reads before a block of its own",
       "etcd#7331",
       LabResult.TOO_RARE,
-      954,
       MutantFactory.protocol(ReadMutants.readsBeforeOwnBlock())),
   READ_BEFORE_REPLAY(
       "a restarted node reads from what it had saved",
       "redisraft#18",
       LabResult.BY_CHANCE,
-      2,
       MutantFactory.protocol(ReadMutants.readsBeforeCatchUp())),
   READ_JOINS_ROUND(
       "a read joins a confirmation that began before it",
       LabResult.TOO_RARE,
-      262,
       MutantFactory.protocol(ReadMutants.readsJoinRound())),
   PROMISE_NOT_FORCED(
       "a promise is sent before its fsync",
       LabResult.NEEDS_POWER_CUT,
-      8,
       // A promise seldom comes alone. Records that need no fsync must not cause one.
       MutantFactory.disk(
           chain ->
@@ -104,99 +101,81 @@ enum Mutant {
       "a block is accepted before its fsync",
       "NATS 2.12.1",
       LabResult.BY_CHANCE,
-      1,
       MutantFactory.disk(
           chain -> new NotForcedDisk(chain, record -> record instanceof LogRecord.BlockAppended))),
   ANSWER_BEFORE_FORCE(
       "promises and accepts stay in memory for a while",
       "NATS 2.12.1",
       LabResult.BY_CHANCE,
-      1,
       MutantFactory.disk(AnswerBeforeForceDisk::new)),
   PROMISE_FORGOTTEN(
       "the promised ballot is forgotten on restart",
       "canonical/raft#386",
       LabResult.BY_CHANCE,
-      4,
       MutantFactory.disk(chain -> new ForgetfulDisk(chain, ForgetfulDisk.Of.PROMISE))),
   TAIL_CUT(
       "an accepted tail is cut on restart",
       LabResult.TOO_RARE,
-      4,
       MutantFactory.disk(chain -> new ForgetfulDisk(chain, ForgetfulDisk.Of.TAIL))),
   FORGETFUL_PHASE_1(
       "phase 1 ignores accepted blocks",
       LabResult.BY_CHANCE,
-      1,
       MutantFactory.protocol(PromiseMutants.ignoresAcceptedBlocks())),
   LONGEST_CHAIN(
       "phase 1 takes the longest chain, whatever its ballot",
       LabResult.BY_CHANCE,
-      4640,
       MutantFactory.protocol(PromiseMutants.longestChain())),
   LATE_PROMISE(
       "a promise that comes after phase 1 still changes the chain",
       LabResult.BY_CHANCE,
-      43,
       MutantFactory.protocol(PromiseMutants.adoptsLatePromise())),
   DECIDED_EARLY(
       "a block is decided with one vote fewer than a quorum",
       LabResult.CATCHES,
-      1,
       MutantFactory.protocol(LeaderMutants.decidesBelowMajority(1))),
   DECIDED_ALONE(
       "a block is decided on the leader's own fsync alone",
       "etcd#14370",
       LabResult.CATCHES,
-      1,
       MutantFactory.protocol(LeaderMutants.decidesAlone())),
   OLD_BALLOT_ACCEPTED(
       "blocks are accepted below the promise",
       LabResult.BY_CHANCE,
-      28,
       MutantFactory.protocol(SyncMutants.acceptsOldBallots())),
   BELIEVES_ANYONE(
       "a decided height is believed from any node",
       LabResult.BY_CHANCE,
-      17,
       MutantFactory.protocol(LeaderMutants.believesAnyBallot())),
   ACCEPTS_PARTS(
       "a part of a sync counts as the whole sync",
       LabResult.TOO_RARE,
-      77,
       MutantFactory.protocol(SyncMutants.acceptsFirstPart())),
   VOTES_IN_ANY_EPOCH(
       "members of another epoch are counted",
       "RethinkDB 2.2.3",
       LabResult.NEEDS_MEMBERS,
-      8,
       MutantFactory.protocol(EpochMutants.votesInAnyEpoch())),
   OLD_COPY_VOTES(
       "a node votes on an old copy of its disk",
       LabResult.NEEDS_COPIES,
-      14,
       MutantFactory.protocol(DamageMutants.votesOnOldCopies())),
   DUELING(
       "a node that does not lead campaigns at once, without back-off",
       LabResult.TOO_RARE,
-      3,
       MutantFactory.protocol(ElectionMutants.dueling())),
   RETRY_TWICE(
       "a retried request is applied twice",
       "redisraft#13",
       LabResult.BY_CHANCE,
-      1,
       MutantFactory.retryTwice()),
   APPLIED_AGAIN(
       "the first cas of an incarnation is applied twice",
       "etcd#14685",
       LabResult.BY_CHANCE,
-      1,
       MutantFactory.store(AppliedAgainStore::new)),
   REOPENED_SESSION(
       "a late copy of a session's first write opens the ended session again",
       LabResult.TOO_RARE,
-      26,
       MutantFactory.store(
           (limits, first) ->
               new Store(limits, first) {
@@ -208,7 +187,6 @@ enum Mutant {
   LATE_COPIES(
       "a copy of a write enters the chain after its result was forgotten",
       LabResult.BY_CHANCE,
-      132,
       MutantFactory.store(
           (limits, first) ->
               new Store(limits, first) {
@@ -220,7 +198,6 @@ enum Mutant {
   SESSIONS_UNSHARED(
       "one client can end the sessions of all others",
       LabResult.TOO_RARE,
-      2,
       MutantFactory.store(
           (limits, first) ->
               new Store(
@@ -230,123 +207,99 @@ enum Mutant {
   SESSIONLESS_SNAPSHOT(
       "snapshots lack the sessions",
       LabResult.NEEDS_SNAPSHOTS,
-      1,
       MutantFactory.store(SessionlessSnapshotStore::new)),
   LATE_SNAPSHOT(
       "a snapshot holds the state of the one before",
       "redisraft#43",
       LabResult.NEEDS_SNAPSHOTS,
-      1,
       MutantFactory.store(LateSnapshotStore::new)),
   HASH_OFF_BY_ONE(
       "below the blocks in memory the hash is that of the block before",
       LabResult.TOO_RARE,
-      2,
       MutantFactory.protocol(SnapshotMutants.hashOffByOne())),
   BYTES_OUTLIVE_SNAPSHOT(
       "blocks that a snapshot replaced still count as held in memory",
       LabResult.NEEDS_SNAPSHOTS,
-      1788,
       MutantFactory.protocol(SnapshotMutants.countsBytesBeforeSnapshot())),
   OLD_MEMBERS(
       "connections stay when a snapshot brings new members",
       LabResult.NEEDS_SNAPSHOTS,
-      209,
       MutantFactory.store(OldMembersStore::new)),
   HASTY_READS(
       "reads are answered before the snapshot that they wait for",
       LabResult.NEEDS_SNAPSHOTS,
-      192,
       MutantFactory.store(HastyReadsStore::new)),
   DELETED_COUNTS(
       "a deleted key counts in the quota for ever",
       LabResult.TOO_RARE,
-      1,
       MutantFactory.store(DeletedCountsStore::new)),
   LATE_COMPARISON(
       "a nested transaction compares what the outer one has changed",
       LabResult.NEEDS_ETCD,
-      4,
       MutantFactory.store(LateComparisonStore::new)),
   PRESENT_REPEAT(
       "a repeated transaction reads the present, not its own revision",
       LabResult.NEEDS_ETCD,
-      32,
       MutantFactory.store(PresentRepeatStore::new)),
   SHARED_REVISION(
       "the end of a lease has the revision of the change before",
       LabResult.NEEDS_ETCD,
-      26,
       MutantFactory.store(SharedRevisionStore::new)),
   FORGETFUL_COMPACTION(
       "a compaction removes versions that can still be read",
       LabResult.NEEDS_ETCD,
-      4,
       MutantFactory.store(ForgetfulCompactionStore::new)),
   ONE_CLOCK(
       "a single clock expires a lease",
       LabResult.NEEDS_ETCD,
-      14,
       MutantFactory.leases(LeaseMutants::endingByOneClock)),
   HASTY_RENEWAL(
       "a lease is renewed though its end is proposed",
       LabResult.NEEDS_ETCD,
-      237,
       MutantFactory.leases(LeaseMutants::renewingWhileEnding)),
   SNAPSHOT_BLIND(
       "watchers miss the changes that came in a snapshot",
       LabResult.NEEDS_ETCD,
-      357,
       MutantFactory.watchers(SnapshotBlindWatchers::new)),
   REPEATED_EVENT(
       "a watcher that goes on gets its last event again",
       LabResult.NEEDS_ETCD,
-      2,
       MutantFactory.watchers(RepeatingWatchers::new)),
   HASTY_PROGRESS(
       "the progress of a watcher overtakes its events",
       LabResult.NEEDS_ETCD,
-      18,
       MutantFactory.watchers(HastyProgressWatchers::new)),
   LEASED_PUT(
       "a plain put leaves a key with its lease",
       LabResult.NEEDS_ETCD,
-      8,
       MutantFactory.store(LeasedPutStore::new)),
   TWO_LEASES(
       "a key that moved to another lease is deleted with the first one",
       LabResult.NEEDS_ETCD,
-      5,
       MutantFactory.store(TwoLeasesStore::new)),
   OUTLIVED_LEASE(
       "after a snapshot, keys stay when their lease ends",
       LabResult.NEEDS_ETCD,
-      26,
       MutantFactory.store(OutlivedLeaseStore::new)),
   PRESENT_COUNT(
       "a limited read of the past counts the keys of the present",
       LabResult.NEEDS_ETCD,
-      1,
       MutantFactory.store(PresentCountStore::new)),
   HALF_DECIDES(
       "half of an even number of members decides",
       LabResult.NEEDS_EVEN_SIZE,
-      1,
       MutantFactory.protocol(LeaderMutants.decidesWithHalf())),
   HALF_OF_THE_CLOCKS(
       "half of the clocks of an even number of members ends a lease",
       LabResult.NEEDS_ETCD,
-      188,
       MutantFactory.leases(LeaseMutants::endingByHalf)),
   CUT_TOGETHER(
       "damaged nodes truncate a block that each may have lost",
       LabResult.NEEDS_DAMAGE,
-      39,
       MutantFactory.cutsTogether()),
   WRITES_WITHOUT_ROOM(
       "a node writes to a full disk without a check",
       LabResult.NEEDS_FULL_DISK,
-      303,
       MutantFactory.disk(
           chain ->
               new ChainDisk(chain) {
@@ -358,92 +311,74 @@ enum Mutant {
   PLACE_OUTLIVES_CALL(
       "a call for a lock that was cancelled or failed keeps its place",
       LabResult.NEEDS_ETCD,
-      57,
       FrontEndMutants.placeOutlivesCall()),
   DEAF_QUEUE(
       "a client that waits for a lock misses that it is free",
       LabResult.NEEDS_ETCD,
-      208,
       FrontEndMutants.deafQueue()),
   EARLY_NOTICE(
       "a watcher is told of progress one revision too early",
       LabResult.NEEDS_ETCD,
-      3,
       FrontEndMutants.earlyNotice()),
   LOST_AT_BORDER(
       "a watcher misses the change after a response with several",
       LabResult.NEEDS_ETCD,
-      3,
       FrontEndMutants.lostAtBorder()),
   RENEWS_NEIGHBOUR(
       "a renewal counts for the leases of other clients, too",
       LabResult.NEEDS_ETCD,
-      3,
       FrontEndMutants.renewsNeighbour()),
   SILENT_RENEWAL(
       "a renewal that fails is not answered, and its stream stays",
       LabResult.NEEDS_ETCD,
-      2346,
       FrontEndMutants.silentRenewal()),
   HASTY_REFUSAL(
       "a request is refused that may still be decided",
       LabResult.BY_CHANCE,
-      39,
       MutantFactory.proposals(HastyRefusalQueue::new)),
   ENDLESS_LEASE(
       "no lease expires while a member is away",
       LabResult.NEEDS_ETCD,
-      84,
       MutantFactory.leases(LeaseMutants::endingByAllClocks)),
   LAST_SNAPSHOT(
       "after two snapshots no other one is finished",
       LabResult.NEEDS_SNAPSHOTS,
-      2,
       MutantFactory.losesTasks()),
   SKIPPED_HISTORY(
       "a node never copies the blocks that a snapshot skipped",
       LabResult.NEEDS_SNAPSHOTS,
-      11,
       MutantFactory.skipsHistory()),
   TRUSTED_FILE_NAME(
       "an archive file counts as verified because its name is in the index",
       LabResult.NEEDS_DAMAGE,
-      3,
       MutantFactory.trustsFileNames()),
   ENDLESS_SYNC(
       "a follower that needed two syncs is synced again and again",
       LabResult.TOO_RARE,
-      32,
       MutantFactory.protocol(SyncMutants.syncsWithoutEnd())),
   GIVEN_UP_PEER(
       "a peer whose connection broke twice never counts as connected",
       LabResult.TOO_RARE,
-      7,
       MutantFactory.protocol(ElectionMutants.givesUpPeers())),
   GIVEN_UP_RECOVERY(
       "a leader never syncs a recovering node that has promised more",
       LabResult.TOO_RARE,
-      58,
       MutantFactory.protocol(ElectionMutants.ignoresRecoveringPeers())),
   GIVEN_UP_REPAIR(
       "the repair of a log ends before the log is whole",
       LabResult.TOO_RARE,
-      37,
       MutantFactory.givesUpRepairs()),
   ENDLESS_WAIT(
       "a node whose disk was full once never writes again",
       LabResult.NEEDS_FULL_DISK,
-      118,
       MutantFactory.waitsForEver()),
   STAYS_DEAF(
       "a client with too many unread responses is never read again",
       LabResult.TOO_RARE,
-      122,
       MutantFactory.staysDeaf()),
   COUNTS_UNREAD_TWICE(
       "the unread responses of a client are counted twice",
       LabResult.TOO_RARE,
-      2,
       MutantFactory.countsUnreadTwice());
 
   /** Whether the lab on one machine can catch a mutant. */
@@ -481,21 +416,28 @@ enum Mutant {
 
   final LabResult lab;
 
-  /** The seed that caught it when somebody last wrote it down. The simulator begins with it. */
-  final long knownSeed;
-
   final NodeFactory nodeFactory;
 
-  Mutant(String bug, LabResult lab, long knownSeed, NodeFactory nodeFactory) {
-    this(bug, "", lab, knownSeed, nodeFactory);
+  Mutant(String bug, LabResult lab, NodeFactory nodeFactory) {
+    this(bug, "", lab, nodeFactory);
   }
 
-  Mutant(String bug, String publishedBug, LabResult lab, long knownSeed, NodeFactory nodeFactory) {
+  Mutant(String bug, String publishedBug, LabResult lab, NodeFactory nodeFactory) {
     this.bug = bug;
     this.publishedBug = publishedBug;
     this.lab = lab;
-    this.knownSeed = knownSeed;
     this.nodeFactory = nodeFactory;
+  }
+
+  /** A schedule that caught it. Mutants that one of the first seeds catches have none. */
+  Optional<SimulationSchedule> storedSchedule() {
+    try (InputStream in = Mutant.class.getResourceAsStream(label + ".schedule")) {
+      return in == null
+          ? Optional.empty()
+          : Optional.of(SimulationSchedule.parse(new String(in.readAllBytes(), UTF_8)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** The schedule of a seed, with more disk damage or clock jumps for a mutant that needs them. */

@@ -6,6 +6,7 @@ import ariadne.simulator.cluster.Simulation;
 import ariadne.simulator.cluster.SimulationSchedule;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -13,7 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Runs mutants in the simulator, seed by seed, and prints which of them are caught. */
 final class MutantRunner {
@@ -29,12 +31,13 @@ final class MutantRunner {
   /**
    * The result for one mutant.
    *
-   * @param seed the one that caught it; 0 when none did
+   * @param schedule the one that caught it; null when none did
+   * @param stored whether that schedule is the mutant's stored one
    * @param oracle the message of the oracle
    */
-  record MutantResult(long seed, double seconds, String oracle) {
+  record MutantResult(SimulationSchedule schedule, boolean stored, double seconds, String oracle) {
     boolean caught() {
-      return seed > 0;
+      return schedule != null;
     }
   }
 
@@ -49,24 +52,26 @@ final class MutantRunner {
     this.seeds = seeds;
   }
 
-  /** Tries the known seed first. After a change of the node another one may be needed. */
-  static MutantResult findSeed(Mutant mutant, int seeds) {
-    MutantResult known =
-        findSeed(mutant.nodeFactory, mutant::schedule, mutant.knownSeed, mutant.knownSeed);
-    return known.caught() ? known : findSeed(mutant.nodeFactory, mutant::schedule, 1, seeds);
+  /** Tries the stored schedule first. After a change of the node, a seed may be needed instead. */
+  static MutantResult search(Mutant mutant, int seeds) {
+    MutantResult known = firstFailure(mutant.nodeFactory, mutant.storedSchedule().stream());
+    return known.caught()
+        ? new MutantResult(known.schedule(), true, known.seconds(), known.oracle())
+        : firstFailure(
+            mutant.nodeFactory, LongStream.rangeClosed(1, seeds).mapToObj(mutant::schedule));
   }
 
-  /** Runs seeds until one catches the node of this factory. */
-  static MutantResult findSeed(
-      NodeFactory nodeFactory, LongFunction<SimulationSchedule> draw, long first, long last) {
+  /** Runs schedules until one catches the node of this factory. */
+  static MutantResult firstFailure(NodeFactory nodeFactory, Stream<SimulationSchedule> schedules) {
     long start = System.nanoTime();
-    for (long seed = first; seed <= last; seed++) {
-      RunOutcome outcome = Simulation.run(draw.apply(seed), id -> nodeFactory, null);
+    for (Iterator<SimulationSchedule> each = schedules.iterator(); each.hasNext(); ) {
+      SimulationSchedule schedule = each.next();
+      RunOutcome outcome = Simulation.run(schedule, id -> nodeFactory, null);
       if (!outcome.passed()) {
-        return new MutantResult(seed, seconds(start), oracleMessage(outcome));
+        return new MutantResult(schedule, false, seconds(start), oracleMessage(outcome));
       }
     }
-    return new MutantResult(0, seconds(start), "");
+    return new MutantResult(null, false, seconds(start), "");
   }
 
   /**
@@ -115,48 +120,39 @@ final class MutantRunner {
       List<Future<MutantResult>> results = new ArrayList<>();
       List<Future<MutantReach>> reaches = new ArrayList<>();
       for (Mutant mutant : mutants) {
-        results.add(threads.submit(() -> findSeed(mutant, seeds)));
+        results.add(threads.submit(() -> search(mutant, seeds)));
         reaches.add(threads.submit(() -> reach(mutant, SAMPLE_SEEDS)));
       }
       for (int i = 0; i < mutants.size(); i++) {
         MutantResult found = results.get(i).get();
         passed &= found.caught();
         if (found.caught()) {
-          caughtBy.add(mutants.get(i).schedule(found.seed()));
+          caughtBy.add(found.schedule());
         }
         row(
             out,
             mutants.get(i).label,
-            found.caught() ? "seed " + found.seed() : "MISSED",
+            !found.caught()
+                ? "MISSED"
+                : found.stored() ? "schedule" : "seed " + found.schedule().seed(),
             found,
             reaches.get(i).get(),
             mutants.get(i).publishedBug);
       }
     }
     if (unmodifiedNode) {
-      MutantResult alarm = control(caughtBy);
+      // A schedule catches a mutant only if the unmodified node passes it.
+      MutantResult alarm = firstFailure(new NodeFactory(), caughtBy.stream());
       passed &= !alarm.caught();
       row(
           out,
           "(unmodified node)",
-          alarm.caught() ? "ALARM " + alarm.seed() : "passes",
+          alarm.caught() ? "ALARM " + alarm.schedule().seed() : "passes",
           alarm,
           new MutantReach(0, 0),
           "");
     }
     return passed;
-  }
-
-  /** A schedule catches a mutant only if the unmodified node passes it. */
-  private static MutantResult control(List<SimulationSchedule> schedules) {
-    long start = System.nanoTime();
-    for (SimulationSchedule schedule : schedules) {
-      RunOutcome outcome = Simulation.run(schedule, id -> new NodeFactory(), null);
-      if (!outcome.passed()) {
-        return new MutantResult(schedule.seed(), seconds(start), oracleMessage(outcome));
-      }
-    }
-    return new MutantResult(0, seconds(start), "");
   }
 
   private static void row(

@@ -25,11 +25,6 @@ final class LongLists {
     return !plan.quiet() && new SeededRandom(seed, "long lists").happens(0.01);
   }
 
-  /** Whether the clients of a run read ranges of several parts. */
-  static boolean areIn(SimulationPlan plan) {
-    return plan.keys() == KEYS;
-  }
-
   static SimulationSchedule schedule(long seed) {
     SeededRandom random = new SeededRandom(seed, "long lists/steps");
     SimulationPlan plan =

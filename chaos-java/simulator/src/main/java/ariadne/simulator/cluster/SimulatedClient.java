@@ -23,19 +23,12 @@ final class SimulatedClient implements SimulatedHost.Program {
   private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
   private OptionalLong due = OptionalLong.empty();
 
-  /**
-   * Whether a client has asked for the next part in answer to a response. Then it does not sleep.
-   * Elsewhere it does, so that older seeds repeat what they did.
-   */
-  private boolean asksOn;
-
   SimulatedClient(
       long seed,
       SimulatedNetwork network,
       SimulatedHost host,
       WireLimits limits,
-      ClientSettings settings,
-      boolean readsParts) {
+      ClientSettings settings) {
     this.host = host;
     this.transport =
         new SimulatedTransport(
@@ -51,10 +44,7 @@ final class SimulatedClient implements SimulatedHost.Program {
             transport,
             host::nanoTime,
             () -> numbers.between(1, Long.MAX_VALUE),
-            task -> {
-              tasks.add(task);
-              asksOn = readsParts;
-            });
+            tasks::add);
     this.client = loop.client(settings);
     host.run(this);
   }
@@ -90,7 +80,6 @@ final class SimulatedClient implements SimulatedHost.Program {
     for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
       task.run();
     }
-    asksOn = false;
     transport.poll(0);
     due = loop.tick();
     transport.flush();
@@ -98,7 +87,7 @@ final class SimulatedClient implements SimulatedHost.Program {
 
   @Override
   public long dueMicros() {
-    if (asksOn) {
+    if (!tasks.isEmpty()) { // The handler of a response has sent the next request.
       return host.nowMicros();
     }
     return due.isEmpty() ? Long.MAX_VALUE : host.microsAt(due.getAsLong());

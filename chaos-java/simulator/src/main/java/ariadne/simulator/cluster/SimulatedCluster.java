@@ -133,8 +133,7 @@ final class SimulatedCluster {
         network,
         host,
         plan.limits().wire(),
-        settings.withMaxOutstandingWrites(plan.answers()),
-        LongLists.areIn(plan));
+        settings.withMaxOutstandingWrites(plan.answers()));
   }
 
   private static List<Endpoint> endpoints(int first, int nodes) {

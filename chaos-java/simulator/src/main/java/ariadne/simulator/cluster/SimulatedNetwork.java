@@ -48,9 +48,6 @@ final class SimulatedNetwork {
   private final SimulatedConnection[][] current;
   private final NodeTraffic traffic;
 
-  /** Lower seeds find mutants, and repeat what they did. */
-  private final boolean repeatsSubmits;
-
   private SimulationPlan plan;
 
   /** The hosts 1 to {@code plan.machines()} are nodes, those above are clients. */
@@ -82,7 +79,6 @@ final class SimulatedNetwork {
     this.powered = new boolean[size];
     this.current = new SimulatedConnection[size][size];
     this.traffic = new NodeTraffic();
-    this.repeatsSubmits = seed <= 1_000_000;
     Arrays.fill(powered, true);
   }
 
@@ -257,7 +253,7 @@ final class SimulatedNetwork {
         && payload[0] != FORWARD
         && plan.repeat() > 0
         && random.happens(plan.repeat())
-        && (repeatsSubmits || payload[0] != SUBMIT)) {
+        && payload[0] != SUBMIT) {
       faultCounts.add(SimulatedFault.REPEATED);
       eventQueue.at(
           at + random.skewed(plan.strayMicros()),

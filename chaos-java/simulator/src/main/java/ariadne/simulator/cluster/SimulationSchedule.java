@@ -49,13 +49,12 @@ public record SimulationSchedule(long seed, SimulationPlan plan, List<ScheduledA
       return AbsentNodes.schedule(seed);
     } else if (LostTails.isDrawn(seed, plan)) {
       return LostTails.schedule(seed);
-    } else if (seed > 1_000_000 && MovedMembers.isDrawn(seed, plan)) {
-      return MovedMembers.schedule(seed); // Lower seeds find mutants, and repeat what they did.
-    } else if (seed > 8_000_000 && StoragePhase.isDrawn(seed)) {
+    } else if (MovedMembers.isDrawn(seed, plan)) {
+      return MovedMembers.schedule(seed);
+    } else if (StoragePhase.isDrawn(seed)) {
       return storage(seed);
     }
-    boolean isLong = seed > 1_000_000 && LongLists.isDrawn(seed, plan);
-    return isLong ? LongLists.schedule(seed) : draw(seed, plan);
+    return LongLists.isDrawn(seed, plan) ? LongLists.schedule(seed) : draw(seed, plan);
   }
 
   /**

@@ -12,10 +12,15 @@ import ariadne.simulator.SeededRandom;
 import ariadne.simulator.SimulationBatch;
 import ariadne.simulator.cluster.SimulationSchedule.ScheduledAction;
 import ariadne.testing.Scale;
+import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -28,10 +33,36 @@ class SimulationTest {
     }
   }
 
+  /** These are the seeds of {@code sim --seeds 1000}. */
+  @Test
+  void theFirstThousandSeedsDrawEveryScenario() {
+    Set<String> settings = new TreeSet<>();
+    Set<Class<?>> actions = new HashSet<>();
+    Map<String, LongFunction<SimulationSchedule>> missing = new TreeMap<>();
+    missing.put("AbsentNodes", AbsentNodes::schedule);
+    missing.put("LongLists", LongLists::schedule);
+    missing.put("LostTails", LostTails::schedule);
+    missing.put("MovedMembers", MovedMembers::schedule);
+    missing.put("StoragePhase", StoragePhase::schedule);
+    for (long seed = 1; seed <= 1000; seed++) {
+      SimulationSchedule drawn = SimulationSchedule.draw(seed);
+      missing.values().removeIf(scenario -> scenario.apply(drawn.seed()).equals(drawn));
+      drawn.steps().forEach(step -> actions.add(step.action().getClass()));
+      drawn.plan().values().forEach((name, value) -> settings.add(name + " " + value));
+    }
+    assertThat(missing.keySet()).isEmpty();
+    assertThat(actions).contains(SimulatedAction.class.getPermittedSubclasses());
+    for (RecordComponent setting : SimulationPlan.class.getRecordComponents()) {
+      if (setting.getType() == boolean.class) {
+        assertThat(settings).contains(setting.getName() + " true", setting.getName() + " false");
+      }
+    }
+  }
+
   @Tag("slow")
   @Test
   void seedsPass() throws Exception {
-    System.out.println("seeds 1 to 200, and 8000001 to 8000100"); // Higher ones draw more kinds.
+    System.out.println("seeds 1 to 300");
     Map<String, Long> faults = new TreeMap<>();
     BatchReport report =
         new SimulationBatch(
@@ -39,7 +70,7 @@ class SimulationTest {
                 300, // In the first hundred, no node waits for disk space.
                 2,
                 seed -> {
-                  RunOutcome outcome = Simulation.run(seed <= 200 ? seed : 7_999_800 + seed);
+                  RunOutcome outcome = Simulation.run(seed);
                   synchronized (faults) {
                     outcome
                         .faults()
