@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 
 /**
  * A file {@code archive/FIRST-LAST.blocks} with decided blocks that were copied from a peer. It has
- * the format of a segment, but belongs to no log. Older releases ignore it.
+ * the format of a segment, but belongs to no log.
  */
 record CopiedSegment(Path path, HeightRange heights) {
   private static final Pattern NAME = Pattern.compile("(\\d{16})-(\\d{16})\\.blocks");

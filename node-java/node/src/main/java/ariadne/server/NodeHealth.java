@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * The definition of health: a node has a leader, votes, and has no divergence alarm. The reader of
- * a status derives it, so it also applies to nodes of earlier releases.
+ * a status derives it.
  *
  * @param leader name of the node's leader, which may be itself; empty if it has none
  * @param alarm how members have diverged; empty if they agree
