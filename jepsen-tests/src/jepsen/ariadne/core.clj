@@ -53,7 +53,7 @@
     (fn [] (reset! last-conclusion ::unchecked) nil)))
 
 (defn- cluster-of [{:keys [cluster-file]}]
-  (atom (when cluster-file (database/cluster-of (slurp cluster-file) cluster-file))))
+  (atom (some-> cluster-file database/cluster-text (database/cluster-of cluster-file))))
 
 (defn checkers
   "All checkers of a test, by name. They depend on the test map and not on the command line, since

@@ -22,7 +22,7 @@
   (:import (ariadne.chain Sha256Hasher)
            (ariadne.client AriadneClient ClientNetwork ClientSettings Outcome$Failed
                            Outcome$Indeterminate Outcome$Ok)
-           (ariadne.command BadInput)
+           (ariadne.command BadInput TextFile)
            (ariadne.kv Bytes Compare Compare$CompareTarget Compare$Relation ExecutedRequest KeyRange
                        KeyValue OperationId OperationResult$RangeReadResult Position Result$Aborted
                        Result$ActualValue Result$Committed Result$Mismatch Txn
@@ -204,6 +204,11 @@
   [text]
   (into {} (doto (java.util.Properties.)
              (.load (java.io.StringReader. (or text ""))))))
+
+(defn cluster-text
+  "Reads a cluster file on this machine in any encoding that Ariadne's commands accept."
+  [file]
+  (TextFile/read (.toPath (io/file file)) "cluster file"))
 
 (defn cluster-of
   "Parses a node.properties or cluster.properties: :cluster, and :members and :admins, each a map

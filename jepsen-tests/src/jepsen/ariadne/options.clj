@@ -154,7 +154,7 @@
   [{{:keys [no-ssh cluster-file]} :options :as parsed}]
   (if (and no-ssh cluster-file (.isFile (io/file cluster-file)))
     (assoc-in parsed [:options :nodes]
-              (-> cluster-file slurp database/cluster-of :members keys sort vec))
+              (-> cluster-file database/cluster-text database/cluster-of :members keys sort vec))
     parsed))
 
 (defn from-inventory

@@ -69,6 +69,14 @@
     (is (= {"n1" ["192.168.56.11" 7001], "n2" ["192.168.56.12" 7001]} (:members cluster)))
     (is (= {"n1" ["192.168.56.11" 7101]} (:admins cluster)))))
 
+(deftest a-cluster-file-may-have-a-byte-order-mark
+  (doseq [encoding ["UTF-8" "UTF-16LE"]]
+    (let [file (java.io.File/createTempFile "cluster" ".properties")]
+      (try
+        (spit file "\uFEFFcluster=lab\r\nmember.n1=127.0.0.1:7001\r\n" :encoding encoding)
+        (is (= "lab" (:cluster (database/cluster-of (database/cluster-text file)))))
+        (finally (.delete file))))))
+
 (deftest a-client-tries-its-own-node-first
   (let [cluster {:cluster "lab", :members (into {} (for [i (range 1 6)]
                                                      [(str "n" i) ["127.0.0.1" (+ 7000 i)]]))}]

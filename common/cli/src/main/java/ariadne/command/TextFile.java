@@ -22,7 +22,7 @@ public final class TextFile {
   /** No schedule, config file or inventory is nearly as large. */
   public static final int MAX_BYTES = 32 << 20;
 
-  private static final Pattern TRAILING_COMMENT = Pattern.compile("(^|\\s+)#.*");
+  private static final Pattern TRAILING_COMMENT = Pattern.compile("(^|[\\s\\h]+)#.*");
 
   /** Group 1 is an escape that properties files define, or a line continuation. */
   private static final Pattern ESCAPE = Pattern.compile("(\\\\(?:[\\\\tnrfu=:#!\"'\\s]|\\z))|\\\\");

@@ -58,7 +58,7 @@ final class TextFileTest {
 
   @Test
   void aCommentMayStandBehindAValue() throws IOException {
-    Path file = write("a=1 # one\nb=c#d\n#e=f\nerror=x # y\nempty= # nothing\n", UTF_8);
+    Path file = write("a=1\u00a0# one\nb=c#d\n#e=f\nerror=x # y\nempty= # nothing\n", UTF_8);
     assertThat(TextFile.properties(file, "file", (name, value) -> name.equals("error")))
         .isEqualTo(Map.of("a", "1", "b", "c#d", "error", "x # y", "empty", ""));
   }

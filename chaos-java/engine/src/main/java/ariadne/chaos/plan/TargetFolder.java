@@ -111,7 +111,8 @@ public record TargetFolder(Path path, Map<String, String> properties, String rol
             : new Properties();
     Map<String, String> properties = new HashMap<>();
     for (String name : read.stringPropertyNames()) {
-      properties.put(name, read.getProperty(name).strip());
+      // A pattern that was copied from a web page would never match with its no-break spaces.
+      properties.put(name, read.getProperty(name).replace('\u00a0', ' ').strip());
       require(
           PROPERTIES.contains(RoleKeys.base(name))
               || MAY_LOSE.matcher(name).matches()

@@ -74,6 +74,16 @@ final class TargetPropertiesTest {
   }
 
   @Test
+  void aNoBreakSpaceIsASpace() throws IOException {
+    Files.writeString(
+        folder.resolve("target.properties"),
+        "crash=fatal error \nnodes=3 # odd\n".replace(' ', '\u00a0'));
+    assertThat(TargetFolder.read(folder).properties())
+        .containsEntry("crash", "fatal error")
+        .containsEntry("nodes", "3");
+  }
+
+  @Test
   void aRepeatedKeyGetsOneWarningWithoutItsValue() throws IOException {
     Files.writeString(folder.resolve("target.properties"), "header=Pin: zq9\n".repeat(3));
     assertThat(CommandOutput.of("test", "--target=" + folder).err())
