@@ -185,7 +185,7 @@ final class WrongGuess {
   }
 
   private static Stream<String> words(String text) {
-    return Stream.of(text.split("[^\\p{L}\\p{N}]+")).filter(word -> !word.isEmpty());
+    return Stream.of(text.split("[^\\p{L}\\p{Nd}]+")).filter(word -> !word.isEmpty());
   }
 
   /** Gateways to binary protocols, such as that of etcd, encode what they return. */

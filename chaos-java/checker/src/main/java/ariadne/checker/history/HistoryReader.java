@@ -108,8 +108,8 @@ public final class HistoryReader {
     } catch (EdnException e) {
       String advice =
           e.truncated()
-              ? "; the file is cut off, perhaps the test was killed while writing it: "
-                  + "copy it again, or delete the unfinished end and check what is left"
+              ? "; the file is cut off, or a closing bracket or quote is missing. If the test was"
+                  + " killed, delete the unfinished end and check what is left"
               : "; this is neither EDN nor JSON: is it a history?";
       throw new BadHistoryException(entries.source, e.line(), e.getMessage() + advice);
     } catch (IOException e) {

@@ -20,7 +20,6 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
-import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
@@ -58,7 +57,7 @@ record HistoryText(Reader reader, String entry) {
   static HistoryText open(InputStream raw, String source) throws IOException {
     InputStream in = new BufferedInputStream(raw, 1 << 16);
     if (!startsWith(in, "PK\u0003\u0004")) {
-      return new HistoryText(decoded(in), null);
+      return new HistoryText(decoded(in, source), null);
     }
     // Only the end of a zip lists its entries reliably, and ZipFile reads that only from a file.
     new File(System.getProperty("java.io.tmpdir")).mkdirs(); // The browser begins without it.
@@ -73,8 +72,8 @@ record HistoryText(Reader reader, String entry) {
     }
   }
 
-  private static Reader decoded(InputStream in) throws IOException {
-    return new TextReader(startsWith(in, "\u001f\u008b") ? new GZIPInputStream(in, 1 << 16) : in);
+  private static Reader decoded(InputStream in, String source) throws IOException {
+    return new TextReader(startsWith(in, "\u001f\u008b") ? new GzipMembers(in, source) : in);
   }
 
   private static boolean startsWith(InputStream in, String mark) throws IOException {
@@ -96,7 +95,7 @@ record HistoryText(Reader reader, String entry) {
       if ((int) checksum.getValue() != (int) files.get(name).getCrc()) {
         throw new ZipException("wrong checksum");
       }
-      return new HistoryText(decoded(new ByteArrayInputStream(bytes)), name);
+      return new HistoryText(decoded(new ByteArrayInputStream(bytes), source), name);
     } catch (IOException | IllegalArgumentException e) {
       throw new BadHistoryException(
           source + " is a damaged or unsupported zip: unpack it, and give the folder of the test");

@@ -31,12 +31,14 @@ import java.util.stream.Collectors;
 public final class CounterexampleOperations {
   private static final String BY_PROCESS = " by process \\d+$";
   private static final int SHOWN_ELEMENTS = 5;
+  private static final long UNTIMED_STEP_NANOS = 1_000_000;
 
   private final Call culprit;
   private final List<Call> proof;
   private final List<Dependency> cycle;
   private final String sentence;
   private final List<Call> calls;
+  private final boolean timed;
 
   /** The operations that contradict each other in this history, with what explains them. */
   public CounterexampleOperations(
@@ -45,6 +47,7 @@ public final class CounterexampleOperations {
     proof = counterexample.operations();
     cycle = counterexample.dependencies();
     sentence = counterexample.sentence();
+    timed = isTimed(history);
     Set<Call> withWriters = new LinkedHashSet<>(counterexample.operations());
     if (!withWriters.isEmpty() && model.isOrdered() && !model.isTransactional()) {
       List<Call> ofKey =
@@ -105,11 +108,23 @@ public final class CounterexampleOperations {
                         : call.completion().responder(),
                     text(call, calls),
                     outcome(call),
-                    call.invokedNanos(),
-                    call.completion() == null ? OperationSpan.NEVER : call.returnedNanos(),
+                    timed ? call.invokedNanos() : call.start() * UNTIMED_STEP_NANOS,
+                    returnNanos(call),
                     call.equals(culprit),
                     call.isLastRead()))
         .toList();
+  }
+
+  private long returnNanos(Call call) {
+    if (timed) {
+      return call.completion() == null ? OperationSpan.NEVER : call.returnedNanos();
+    }
+    return call.end() == Call.NEVER ? OperationSpan.NEVER : call.end() * UNTIMED_STEP_NANOS;
+  }
+
+  /** Whether every client operation has a time. If not, their places in the history are drawn. */
+  static boolean isTimed(History history) {
+    return history.ops().stream().noneMatch(op -> op.byClient() && op.timeNanos() < 0);
   }
 
   /** The calls behind {@link #operations}. */

@@ -10,6 +10,7 @@ import java.util.Optional;
  * What the check of a file found, as its page shows it.
  *
  * @param file its name
+ * @param timed false if the times of the drawing stand only for the order of its operations
  * @param notes sentences below the verdict
  * @param counts how many operations it has; empty if it could not be read
  * @param checks what each check found: its name, the outcome, a summary, and the time
@@ -19,6 +20,7 @@ public record FileResult(
     String file,
     ReportVerdict verdict,
     Optional<CounterexampleDrawing> counterexample,
+    boolean timed,
     List<String> notes,
     String counts,
     List<List<String>> checks,
@@ -31,6 +33,7 @@ public record FileResult(
     tree.put("headline", verdict.headline());
     tree.put("html", html());
     tree.put("counterexample", counterexample.map(CounterexampleDrawing::forPage).orElse(null));
+    tree.put("timed", timed);
     tree.put("text", text);
     return PageJson.of(tree);
   }

@@ -32,6 +32,9 @@ onmessage = ({ data: { bytes, name, settings } }) => {
   let timer;
   /** @type {Promise<string> | null} */
   let script = null;
+  /** The last history. @type {{ name: string, content: Promise<ArrayBuffer> } | null} */
+  let last = null;
+  const title = document.title;
 
   /**
    * Unpacks what stands in the page as base64 of gzip.
@@ -72,6 +75,7 @@ onmessage = ({ data: { bytes, name, settings } }) => {
    */
   async function check(name, content) {
     stop();
+    last = { name, content };
     if (!element("checker").textContent) {
       element("status").textContent = "The checker is added to this page a minute after the test: "
         + "reload it then. Without a network, it is added after a later test.";
@@ -80,6 +84,7 @@ onmessage = ({ data: { bytes, name, settings } }) => {
     delete document.body.dataset.result;
     delete document.body.dataset.text;
     element("result").replaceChildren();
+    document.title = title;
     const since = performance.now();
     const tell = () => {
       const seconds = Math.floor((performance.now() - since) / 1000);
@@ -94,7 +99,7 @@ onmessage = ({ data: { bytes, name, settings } }) => {
       worker ||= new Worker(address);
       worker.onmessage = event => show(name, JSON.parse(event.data));
       worker.onerror = event => show(name, { stopped: event.message || "no memory is left" });
-      worker.postMessage({ bytes, name, settings: settings() }, [bytes]);
+      worker.postMessage({ bytes, name, settings: settings() });
     } catch (e) {
       if (timer === mine) show(name, { stopped: String(e) });
     }
@@ -113,13 +118,15 @@ onmessage = ({ data: { bytes, name, settings } }) => {
     if (result.stopped) {
       stop();
       element("status").textContent = `${name} could not be checked here: ${result.stopped}. `
-        + "The command line has more memory: ./ariadne check FILE";
+        + "Try ./ariadne check FILE, which also has more memory.";
       document.body.dataset.result = "stopped";
       return;
     }
     end();
     element("result").innerHTML = result.html;
+    element("result").classList.toggle("untimed", !result.timed);
     Data.counterexample = Counterexample.read(result.counterexample);
+    if (Data.counterexample) Data.counterexample.untimed = !result.timed;
     Counterexample.draw();
     document.title = `${result.headline} · ${name} · Ariadne`;
     document.body.dataset.text = result.text.join("\n");
@@ -134,8 +141,18 @@ onmessage = ({ data: { bytes, name, settings } }) => {
   const checkText = (text, name) =>
     check(name, new Blob([text]).arrayBuffer());
 
-  element("file").addEventListener("change", () => checkFile(element("file").files[0]));
-  element("paste").addEventListener("click", () => checkText(element("text").value, "this text"));
+  const checkAgain = () => last && check(last.name, last.content);
+
+  element("file").addEventListener("change", () => {
+    checkFile(element("file").files[0]);
+    element("file").value = ""; // Otherwise, choosing the same file again fires no event.
+  });
+  element("options").addEventListener("change", checkAgain);
+  element("paste").addEventListener("click", () => {
+    const text = element("text").value;
+    if (text.trim()) checkText(text, "this text");
+    else if (!checkAgain()) element("text").focus();
+  });
   element("example").addEventListener("click", () => {
     element("text").value = example;
     checkText(example, "the example");

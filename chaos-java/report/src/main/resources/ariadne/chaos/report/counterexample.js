@@ -54,7 +54,12 @@ const Counterexample = (() => {
     const scale = found.isCycle
       ? drawCycle(svg, found, width, open)
       : drawLanes(svg, found, width, open);
-    document.getElementById("counterexample-scale").textContent = scale.uneven
+    document.getElementById("counterexample-scale").textContent = caption(found, scale);
+  }
+
+  function caption({ untimed }, { uneven }) {
+    if (untimed) return "The history has no times, so the drawing shows only the order.";
+    return uneven
       ? "The time axis is not to scale, so that the order is visible. Its labels give the times."
       : "The time axis is to scale.";
   }
@@ -122,6 +127,7 @@ const Counterexample = (() => {
     for (const t of times) {
       Svg.add(parent, "line", { class: "event-line", x1: x(t), x2: x(t), y1: 8, y2: bottom });
     }
+    if (Data.counterexample.untimed) return;
     let free = -Infinity;
     times.forEach((t, i) => {
       const text = i === 0 ? t.toFixed(3) + " s" : "+" + Format.latency((t - times[0]) * 1000);
@@ -190,7 +196,7 @@ const Counterexample = (() => {
       Svg.add(svg, "path", { class: "arrow",
         d: `M${x1},${y1}C${x1 + bend},${y1} ${x2 - bend},${y2} ${x2 - 6},${y2}` });
       Svg.add(svg, "path", { class: "arrowhead", d: `M${x2},${y2}l-9,-4.500v9z` });
-      const text = Format.latency((b.start - a.end) * 1000) + " later";
+      const text = found.untimed ? "later" : Format.latency((b.start - a.end) * 1000) + " later";
       const half = text.length * 3.5 + 7;
       const py = y2 < y1 ? y2 + 22 : y2 - 22; // The label of that bar is on its other side.
       const middle = arrowX(x1, y1, x2, y2, bend, py);

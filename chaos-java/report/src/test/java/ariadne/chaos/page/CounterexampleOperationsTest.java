@@ -12,6 +12,7 @@ import ariadne.checker.history.HistoryReader;
 import ariadne.checker.model.SequentialModel;
 import ariadne.checker.verdict.Counterexample;
 import java.io.StringReader;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,5 +35,18 @@ class CounterexampleOperationsTest {
     assertThat(CounterexampleOperations.drawing(found, history, model).operations())
         .extracting(DrawnOperation::text, DrawnOperation::outcome)
         .contains(tuple(text, OperationOutcome.FAIL));
+  }
+
+  @Test
+  void aHistoryWithoutTimesIsDrawnInItsOrder() {
+    String log = "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok :read nil\n";
+    History history = HistoryReader.read(new StringReader(log), "test");
+    SequentialModel model = SequentialModel.CAS_REGISTER;
+    Counterexample found =
+        Checker.check(history, model, CheckBudget.ofSeconds(60)).counterexample().orElseThrow();
+    assertThat(CounterexampleOperations.isTimed(history)).isFalse();
+    assertThat(CounterexampleOperations.drawing(found, history, model).operations())
+        .flatExtracting(DrawnOperation::invokeNanos, DrawnOperation::returnNanos)
+        .containsExactly(0L, 1_000_000L, 2_000_000L, 3_000_000L);
   }
 }

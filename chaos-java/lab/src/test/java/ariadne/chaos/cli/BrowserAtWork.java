@@ -1,8 +1,7 @@
-package ariadne.chaos.page;
+package ariadne.chaos.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import ariadne.checker.CheckSettings;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.File;
@@ -14,43 +13,52 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * A headless browser that gives one file after the other to the page. The page is in a frame, since
- * its policy forbids it to tell anybody what it shows.
+ * A headless browser that performs one action after the other on the page. The page is in a frame,
+ * since its policy forbids it to tell anybody what it shows.
  */
 final class BrowserAtWork implements AutoCloseable {
   private static final int TIMEOUT_SECONDS = 240;
 
-  private final Map<String, byte[]> files;
-  private final Map<String, CompletableFuture<String>> answers = new ConcurrentHashMap<>();
+  /**
+   * One use of a control, after which the page must answer.
+   *
+   * @param control its id
+   * @param value the text to enter, or the name of the file to choose
+   * @param content the bytes of that file
+   */
+  record PageAction(String control, String value, byte[] content) {}
+
+  private final byte[] page;
+  private final List<PageAction> actions;
+  private final List<CompletableFuture<String>> answers = new ArrayList<>();
   private final HttpServer server;
   private Process browser;
 
-  private BrowserAtWork(Map<String, byte[]> files) throws IOException {
-    this.files = files;
-    files.keySet().forEach(name -> answers.put(name, new CompletableFuture<>()));
+  private BrowserAtWork(byte[] page, List<PageAction> actions) throws IOException {
+    this.page = page;
+    this.actions = actions;
+    actions.forEach(action -> answers.add(new CompletableFuture<>()));
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", this::answer);
     server.start();
   }
 
   /** Opens the page with this browser. The test is skipped if there is none. */
-  static BrowserAtWork open(String browser, Path directory, Map<String, byte[]> files)
+  static BrowserAtWork open(String browser, Path page, List<PageAction> actions)
       throws IOException {
     String path = System.getenv().getOrDefault("PATH", "");
     Assumptions.assumeTrue(
         Stream.of(path.split(File.pathSeparator))
             .anyMatch(place -> Files.isExecutable(Path.of(place, browser))),
         browser + " is not on the PATH");
-    BrowserAtWork work = new BrowserAtWork(files);
-    String profile = Files.createDirectories(directory.resolve("profile")).toString();
+    BrowserAtWork work = new BrowserAtWork(Files.readAllBytes(page), actions);
+    String profile = Files.createDirectories(page.resolveSibling("profile")).toString();
     List<String> command = new ArrayList<>(List.of(browser, "--headless"));
     command.addAll(
         browser.equals("chromium")
@@ -78,16 +86,20 @@ final class BrowserAtWork implements AutoCloseable {
     String[] path = exchange.getRequestURI().getPath().split("/");
     byte[] content = new byte[0];
     if (path.length == 0) {
-      try (InputStream in = BrowserAtWork.class.getResourceAsStream("work.html")) {
-        String names = String.join(" ", files.keySet());
-        content = new String(in.readAllBytes(), UTF_8).replace("NAMES", names).getBytes(UTF_8);
+      try (InputStream in = BrowserAtWork.class.getResourceAsStream("page/work.html")) {
+        String work = new String(in.readAllBytes(), UTF_8);
+        content = work.replace("STEPS", "" + actions.size()).getBytes(UTF_8);
       }
     } else if (path[1].equals("check.html")) {
-      content = CheckFile.of(null, new CheckSettings(null, null, false, null)).getBytes(UTF_8);
-    } else if (path[1].equals("file")) {
-      content = files.get(path[2]);
+      content = page;
+    } else if (path[1].equals("action")) {
+      PageAction action = actions.get(Integer.parseInt(path[2]));
+      exchange.getResponseHeaders().add("control", action.control());
+      exchange.getResponseHeaders().add("value", action.value());
+      content = action.content();
     } else if (path[1].equals("answer")) {
-      answers.get(path[2]).complete(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+      String answer = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+      answers.get(Integer.parseInt(path[2])).complete(answer);
     }
     exchange.getResponseHeaders().add("Content-Type", "text/html; charset=utf-8");
     exchange.sendResponseHeaders(200, content.length == 0 ? -1 : content.length);
@@ -97,19 +109,9 @@ final class BrowserAtWork implements AutoCloseable {
     exchange.close();
   }
 
-  /** What the page calls the verdict on a file. */
-  String kind(String name) throws Exception {
-    return whole(name).lines().findFirst().orElseThrow();
-  }
-
-  /** What the page says of a file. */
-  String answer(String name) throws Exception {
-    String whole = whole(name);
-    return whole.substring(whole.indexOf('\n') + 1);
-  }
-
-  private String whole(String name) throws Exception {
-    return answers.get(name).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+  /** Waits for the page's answer to an action: the kind of verdict, and then its lines. */
+  String answer(int step) throws Exception {
+    return answers.get(step).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   @Override
