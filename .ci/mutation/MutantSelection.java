@@ -3,6 +3,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -93,7 +94,7 @@ public final class MutantSelection implements MutationInterceptorFactory, Mutati
             .replaceAll(".*_IF$", "NoJump")
             .replaceAll(".*_ELSE$", "Jump")
             .replaceAll(".*\\.|Conditionals|Boolean|Object|Method|Vals|Mutator", ""),
-        read(source(mutant)).get(mutant.getLineNumber() - 1).strip());
+        read(sourceFile(mutant)).get(mutant.getLineNumber() - 1).strip());
   }
 
   /** A loop without its only condition throws or runs until the timeout, whatever a test checks. */
@@ -150,6 +151,15 @@ public final class MutantSelection implements MutationInterceptorFactory, Mutati
   private static Path source(MutationDetails mutant) {
     return Path.of("src/main/java", mutant.getClassName().asInternalName())
         .resolveSibling(mutant.getFilename());
+  }
+
+  /** The class may be in a module beside that of the tests. */
+  private static Path sourceFile(MutationDetails mutant) {
+    return Arrays.stream(Path.of("..").toFile().listFiles())
+        .map(module -> module.toPath().resolve(source(mutant)))
+        .filter(Files::exists)
+        .findFirst()
+        .orElseThrow();
   }
 
   private static List<String> read(Path file) {

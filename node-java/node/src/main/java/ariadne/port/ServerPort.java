@@ -157,13 +157,16 @@ public final class ServerPort implements ConnectionHandler {
         route(connection, dialer, dialer.codec().decode(payload), bytes);
         return;
       }
-      Frame frame = codec.decode(payload);
-      if (laterMembers.containsKey(connection)) {
-        if (frame instanceof Frame.MemberState state) {
-          onAddress(laterMembers.get(connection), state.address());
+      Frame.Hello later = laterMembers.get(connection);
+      if (later != null) {
+        if (codec.ofVersion(later.version()).decode(payload) instanceof Frame.MemberState state) {
+          onAddress(later, state.address());
           connection.close("not a member yet");
         }
-      } else if (frame instanceof Frame.Hello hello) {
+        return;
+      }
+      Frame frame = codec.decode(payload);
+      if (frame instanceof Frame.Hello hello) {
         onHello(connection, hello);
       } else if (frame instanceof Frame.Proof proof) {
         onAuthenticated(connection, authentication.verify(connection, proof));

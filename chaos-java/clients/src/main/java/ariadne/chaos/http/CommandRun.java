@@ -102,7 +102,7 @@ final class CommandRun {
     try {
       builder.environment().putAll(command.variables(values));
       curl.install(builder.environment());
-      return ClientProcesses.start(builder);
+      return ClientProcesses.start(builder, curl::close);
     } catch (IOException | IllegalArgumentException e) { // A store's version may contain a NUL.
       throw new NoHttpAnswer("the command did not start: " + e.getMessage(), false);
     }

@@ -22,18 +22,28 @@ record CurlHome(Path folder) implements AutoCloseable {
   /** A curl that ignores this configuration, or that does not get the lab's environment. */
   private static final Pattern UNOBSERVED =
       Pattern.compile(
-          "\\bcurl\\s+(-q|--disable\\s)|\\bcurl\\s[^|;&\\n]*(?<=\\s)(-[a-zA-Z]*D|--dump-header)"
-              + "|\\b(ssh|sudo|env -i|(docker|podman|kubectl) exec)\\s[^|;&\\n]*\\bcurl\\s");
+          "\\bcurl\\s+(-q|--disable\\s)|\\bcurl\\s.*(?<=\\s)(-[sSfLkivgN]*D|--dump-header)"
+              + "|\\b(ssh|sudo|env -i|docker|docker-compose|podman|kubectl)\\s.*\\bcurl\\s");
 
   private static final Pattern FAILS =
-      Pattern.compile("(?s)\\bcurl\\b.*\\s(-[a-zA-Z]*f[a-zA-Z]*|--fail|--fail-with-body)\\s");
+      Pattern.compile("\\bcurl\\s.*(?<=\\s)(-[sSLkivgNq]*f|--fail(-with-body)?(?![\\w-]))");
+
+  /** The end of a pipeline. The {@code &} of a URL has no space beside it. */
+  private static final Pattern SEPARATOR = Pattern.compile("[;\\n]|&&|\\|\\||\\s&\\s");
 
   /** Refuses a command whose HTTP errors would reach neither this record nor its exit code. */
   static void requireVisibleErrors(String command) {
-    BadInput.require(
-        !UNOBSERVED.matcher(command).find() || FAILS.matcher(command + " ").find(),
-        "\"%s\": the lab can't see the HTTP status of this curl; add -fsS to it"
-            .formatted(command));
+    for (String pipeline : SEPARATOR.split(command.replace("\\\n", " "))) {
+      String[] stages = pipeline.split("\\|");
+      for (int i = 0; i < stages.length; i++) {
+        boolean setsExitCode = i == stages.length - 1 || command.contains("pipefail");
+        BadInput.require(
+            !UNOBSERVED.matcher(stages[i]).find()
+                || (setsExitCode && FAILS.matcher(stages[i]).find()),
+            "\"%s\": the lab can't see the HTTP status of this curl; add -fsS to it, and put no | after it"
+                .formatted(command));
+      }
+    }
   }
 
   static CurlHome create() throws IOException {

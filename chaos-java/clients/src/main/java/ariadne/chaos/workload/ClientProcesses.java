@@ -2,14 +2,14 @@ package ariadne.chaos.workload;
 
 import ariadne.command.ProcessTrees;
 import java.io.IOException;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /** The processes of all clients. They end with the JVM: one that waits for a node would stay. */
 public final class ClientProcesses {
-  private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
+  private static final Map<Process, Runnable> RUNNING = new ConcurrentHashMap<>();
   private static final ReadWriteLock LOCK = new ReentrantReadWriteLock();
 
   /** Guarded by {@link #LOCK}. Workers go on while the JVM exits, and must start nothing. */
@@ -27,13 +27,20 @@ public final class ClientProcesses {
 
   /** Starts a process, which the caller must pass to {@link #end}. */
   public static Process start(ProcessBuilder builder) throws IOException {
+    return start(builder, () -> {});
+  }
+
+  /**
+   * The same for a process with temporary files, which an action removes if the JVM exits first.
+   */
+  public static Process start(ProcessBuilder builder, Runnable removeFiles) throws IOException {
     LOCK.readLock().lock();
     try {
       if (isExiting) {
         throw new IOException("the lab is exiting");
       }
       Process process = builder.start();
-      RUNNING.add(process);
+      RUNNING.put(process, removeFiles);
       return process;
     } finally {
       LOCK.readLock().unlock();
@@ -57,6 +64,7 @@ public final class ClientProcesses {
     } finally {
       LOCK.writeLock().unlock();
     }
-    RUNNING.forEach(ProcessTrees::kill);
+    RUNNING.keySet().forEach(ProcessTrees::kill);
+    RUNNING.values().forEach(Runnable::run);
   }
 }

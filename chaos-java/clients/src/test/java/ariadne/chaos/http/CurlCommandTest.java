@@ -68,11 +68,31 @@ class CurlCommandTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"curl -qs", "/usr/bin/curl -sD /dev/null", "docker exec db curl -s"})
+  @ValueSource(
+      strings = {
+        "curl -qs",
+        "/usr/bin/curl -sD /dev/null",
+        "curl -s 'db?a&b' -D -",
+        "docker exec db curl -s",
+        "docker compose -f c.yml exec db curl -s",
+        "docker run image curl -s"
+      })
   void aCurlWhoseStatusIsUnknownMustFailByItself(String command) {
     assertThatThrownBy(() -> CommandTemplate.parse(command + " db/{key}", dir))
-        .hasMessageEndingWith("add -fsS to it");
+        .hasMessageContaining("add -fsS to it");
     assertThat(CommandTemplate.parse(command + " -fsS db/{key}", dir).has("key")).isTrue();
+    for (String hidden : List.of(" db/{key} | cut -f 1", " -fsS db/{key} | jq .v")) {
+      assertThatThrownBy(() -> CommandTemplate.parse(command + hidden, dir))
+          .hasMessageContaining("no | after it");
+    }
+  }
+
+  @Test
+  void aCurlWhoseStatusIsRecordedNeedsNoOption() {
+    for (String command :
+        List.of("curl -s -XDELETE db/{key}", "sudo true; curl -s db/{key} | cat")) {
+      assertThat(CommandTemplate.parse(command, dir).has("key")).as(command).isTrue();
+    }
   }
 
   @Test

@@ -3,11 +3,13 @@ package ariadne.chaos.ssh;
 import ariadne.command.BadInput;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -45,7 +47,7 @@ public record Inventory(Path file, List<InventoryHost> hosts) {
    */
   public static Inventory read(Path file) {
     List<InventoryHost> hosts =
-        machines(file).stream().sorted(Comparator.comparing(InventoryHost::name)).toList();
+        hosts(file, Set.of()).stream().sorted(Comparator.comparing(InventoryHost::name)).toList();
     Inventory inventory = new Inventory(file, hosts);
     requireNodeNames(inventory.nodes(), file);
     requireDifferentAddresses(hosts, file);
@@ -63,12 +65,20 @@ public record Inventory(Path file, List<InventoryHost> hosts) {
    * calls this, and fails as {@link #read} does.
    */
   public static List<InventoryHost> machines(Path file) {
+    return hosts(file, Set.of("ariadne_address", "ariadne_port")); // It reads the cluster file.
+  }
+
+  private static List<InventoryHost> hosts(Path file, Set<String> ignored) {
     InventoryFile content = InventoryFile.read(file);
     BadInput.require(
         content.hasGroup(GROUP), "the inventory " + file + " has no group [" + GROUP + "]");
-    return content.hostsOf(GROUP).stream()
-        .map(name -> new HostVariables(file, name, content.variablesOf(name)).host())
-        .toList();
+    List<InventoryHost> hosts = new ArrayList<>();
+    for (String name : content.hostsOf(GROUP)) {
+      Map<String, String> variables = new HashMap<>(content.variablesOf(name));
+      variables.keySet().removeAll(ignored);
+      hosts.add(new HostVariables(file, name, variables).host());
+    }
+    return hosts;
   }
 
   private static void requireReadable(Path file, InventoryHost host, String what, Path path) {

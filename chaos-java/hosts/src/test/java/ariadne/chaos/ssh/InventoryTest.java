@@ -98,6 +98,15 @@ final class InventoryTest {
     assertThat(host.nodeAddress()).isEqualTo("10.0.0.2");
   }
 
+  @Test
+  void theJepsenSuiteNeedsNoAddressOfTheNodes() throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("hosts"), "[nodes]\nn[1:3] ariadne_address='{{ a.b }}'");
+    assertThat(Inventory.machines(file)).hasSize(3);
+    assertThatThrownBy(() -> Inventory.read(file)).hasMessageContaining("ariadne_address");
+  }
+
   /** The right values are those that Ansible 2.14 passes to ssh. */
   @Test
   void theSpellingWithSshWinsEvenFromAGroup() throws IOException {

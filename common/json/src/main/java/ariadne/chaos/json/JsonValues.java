@@ -14,7 +14,7 @@ public final class JsonValues {
   private static final JSON TREES =
       JSON.std
           .with(JSON.Feature.USE_BIG_DECIMAL_FOR_FLOATS, JSON.Feature.WRITE_NULL_PROPERTIES)
-          .without(JSON.Feature.FAIL_ON_DUPLICATE_MAP_KEYS);
+          .without(JSON.Feature.FAIL_ON_DUPLICATE_MAP_KEYS, JSON.Feature.USE_DEFERRED_MAPS);
 
   private JsonValues() {}
 
