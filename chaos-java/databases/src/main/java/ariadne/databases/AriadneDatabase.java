@@ -10,11 +10,9 @@ import ariadne.client.AriadneClient;
 import ariadne.client.Outcome;
 import ariadne.kv.Bytes;
 import ariadne.kv.ExecutedRequest;
-import ariadne.kv.OperationId;
 import ariadne.kv.Result;
 import ariadne.wire.ClientResponse;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 
 /** The database under test, through its own client library. */
 public final class AriadneDatabase implements Database {
@@ -112,8 +110,7 @@ public final class AriadneDatabase implements Database {
   }
 
   private static OpId id(Outcome<?> outcome) {
-    Optional<OperationId> id = outcome.id();
-    return id.map(i -> new OpId(i.session(), i.sequence())).orElse(null);
+    return outcome.id().map(i -> new OpId(i.session(), i.sequence())).orElse(null);
   }
 
   private static Bytes bytes(String text) {

@@ -1,6 +1,5 @@
 package ariadne.databases;
 
-import ariadne.chain.Sha256Hasher;
 import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
@@ -13,8 +12,6 @@ import ariadne.client.ClientNetwork;
 import ariadne.client.ClientSettings;
 import ariadne.faults.FaultPace;
 import ariadne.transport.Endpoint;
-import ariadne.wire.FrameCodec;
-import ariadne.wire.WireLimits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,9 +41,7 @@ public final class AriadneUnderTest implements ClusterUnderTest {
     this.lab = lab;
     this.reopens = reopens;
     this.eventListener = eventListener;
-    this.network =
-        new ClientNetwork(
-            new FrameCodec(WireLimits.STANDARD, new Sha256Hasher()), WorkerConnections.tls(lab));
+    this.network = WorkerConnections.openNetwork(lab);
     this.connections = new WorkerConnections(lab, network, concurrency, pace.isReactive());
     this.replacer = new NodeReplacer(lab, eventListener);
   }

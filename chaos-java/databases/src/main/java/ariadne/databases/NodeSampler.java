@@ -1,6 +1,5 @@
 package ariadne.databases;
 
-import ariadne.chain.Sha256Hasher;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.report.NodeState;
 import ariadne.client.AriadneClient;
@@ -8,11 +7,10 @@ import ariadne.client.ClientNetwork;
 import ariadne.client.ClientSettings;
 import ariadne.client.Outcome;
 import ariadne.wire.ClientResponse;
-import ariadne.wire.FrameCodec;
 import ariadne.wire.StatusField;
-import ariadne.wire.WireLimits;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +29,7 @@ final class NodeSampler implements AutoCloseable {
   private final ClientNetwork network;
   private final Map<String, AriadneClient> clients = new HashMap<>();
   private final List<Thread> threads = new ArrayList<>();
-  private final List<NodeState> samples = new ArrayList<>();
+  private final List<NodeState> samples = Collections.synchronizedList(new ArrayList<>());
   private final Map<String, NodeState> latest = new ConcurrentHashMap<>();
   private final AtomicReference<String> alarm = new AtomicReference<>();
   private volatile boolean closed;
@@ -39,9 +37,7 @@ final class NodeSampler implements AutoCloseable {
 
   NodeSampler(Lab lab, LongSupplier clockNanos) throws IOException {
     this.clockNanos = clockNanos;
-    this.network =
-        new ClientNetwork(
-            new FrameCodec(WireLimits.STANDARD, new Sha256Hasher()), WorkerConnections.tls(lab));
+    this.network = WorkerConnections.openNetwork(lab);
     for (String node : lab.nodes()) {
       clients.put(
           node,
@@ -62,9 +58,7 @@ final class NodeSampler implements AutoCloseable {
         Optional<NodeState> state = query(node);
         if (state.isPresent()) {
           latest.put(node, state.get());
-          synchronized (samples) {
-            samples.add(state.get());
-          }
+          samples.add(state.get());
         } else {
           latest.remove(node);
         }
@@ -136,16 +130,12 @@ final class NodeSampler implements AutoCloseable {
   }
 
   List<NodeState> samples() {
-    synchronized (samples) {
-      return new ArrayList<>(samples);
-    }
+    return new ArrayList<>(samples);
   }
 
   /** Forgets the samples, and who was reported as leader. */
   void forget() {
-    synchronized (samples) {
-      samples.clear();
-    }
+    samples.clear();
     lastReportedBallot = null;
   }
 

@@ -1,5 +1,6 @@
 package ariadne.databases;
 
+import ariadne.chain.Sha256Hasher;
 import ariadne.chaos.lab.ClientCertificate;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.workload.Database;
@@ -10,6 +11,8 @@ import ariadne.command.BadInput;
 import ariadne.transport.CertificateFiles;
 import ariadne.transport.Endpoint;
 import ariadne.transport.TlsSettings;
+import ariadne.wire.FrameCodec;
+import ariadne.wire.WireLimits;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
@@ -104,33 +107,29 @@ final class WorkerConnections {
   ClientSettings settings(long process) {
     List<Endpoint> endpoints = endpoints(lab);
     Collections.rotate(endpoints, -(int) (process % endpoints.size()));
-    ClientSettings retrying =
-        ClientSettings.standard(lab.clusterId(), endpoints)
+    boolean retries = !asksEveryNode || process / endpoints.size() % 2 == 0;
+    ClientSettings settings =
+        ClientSettings.standard(
+                lab.clusterId(), retries ? endpoints : List.of(endpoints.getFirst()))
             .withName((shared ? "processes-" : "process-") + process)
-            .withTimeouts(OPERATION_TIMEOUT_MILLIS, ATTEMPT_TIMEOUT_MILLIS)
+            .withTimeouts(
+                OPERATION_TIMEOUT_MILLIS,
+                retries ? ATTEMPT_TIMEOUT_MILLIS : OPERATION_TIMEOUT_MILLIS)
             .withReadsPinned();
-    if (!asksEveryNode || process / endpoints.size() % 2 == 0) {
-      return retrying;
-    }
-    return new ClientSettings(
-        retrying.cluster(),
-        retrying.name(),
-        List.of(endpoints.getFirst()),
-        OPERATION_TIMEOUT_MILLIS,
-        OPERATION_TIMEOUT_MILLIS,
-        retrying.retryDelayMillis(),
-        retrying.readsPinned(),
-        /* retries= */ false,
-        retrying.maxOutstandingOperations(),
-        retrying.maxOutstandingWrites());
+    return retries ? settings : settings.withoutRetries();
   }
 
   /**
-   * Reads the lab's client certificate. Returns null if its nodes use no TLS.
+   * Opens a network for clients of the lab's nodes.
    *
-   * @throws BadInput if the files can't be used
+   * @throws BadInput if the files of the client certificate can't be used
    */
-  static TlsSettings tls(Lab lab) {
+  static ClientNetwork openNetwork(Lab lab) throws IOException {
+    return new ClientNetwork(new FrameCodec(WireLimits.STANDARD, new Sha256Hasher()), tls(lab));
+  }
+
+  /** Reads the lab's client certificate. Returns null if its nodes use no TLS. */
+  private static TlsSettings tls(Lab lab) {
     ClientCertificate files = lab.clientCertificate().orElse(null);
     try {
       return files == null

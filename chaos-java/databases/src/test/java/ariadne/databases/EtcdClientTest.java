@@ -49,7 +49,11 @@ final class EtcdClientTest {
             "LAB_ADDRESS", "127.0.0.1:" + gateway.getAddress().getPort(), "PYTHONPATH", "python");
     try (ProgramDatabase client =
         new ProgramDatabase(
-            "/usr/bin/python3 -B etcd/client", node, directory.resolve("log"), "n1")) {
+            "/usr/bin/python3 -B etcd/client",
+            node,
+            directory.resolve("log"),
+            "n1",
+            ProgramDatabase.ANSWER_MILLIS)) {
       assertThat(client.get("r1").status()).isEqualTo(ReplyStatus.FAILED);
       assertThat(
               List.of(

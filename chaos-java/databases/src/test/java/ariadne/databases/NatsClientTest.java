@@ -36,7 +36,11 @@ final class NatsClientTest {
               "python");
       try (ProgramDatabase client =
           new ProgramDatabase(
-              "/usr/bin/python3 -B nats/client", node, directory.resolve("log"), "n1")) {
+              "/usr/bin/python3 -B nats/client",
+              node,
+              directory.resolve("log"),
+              "n1",
+              ProgramDatabase.ANSWER_MILLIS)) {
         assertThat(client.call("dequeue", "q", null).status()).isEqualTo(expected);
       }
     }

@@ -236,15 +236,11 @@ public final class Secrets {
   private static void notice(String text, List<SecretPlace> places, SecretSyntax syntax) {
     for (SecretPlace place : joined(text, places, syntax)) {
       String value = text.substring(place.start(), place.end());
-      KnownSecrets.add(
-          new KnownSecret(value, place.name(), SecretMask.leadOf(text, place.start())));
+      String lead = SecretMask.leadOf(text, place.start());
+      KnownSecrets.add(new KnownSecret(value, place.name(), lead));
       if (syntax == SecretSyntax.COMMAND) {
         char quote = ShellText.openQuote(text.substring(0, place.start()));
-        KnownSecrets.add(
-            new KnownSecret(
-                ShellText.unescaped(value, quote),
-                place.name(),
-                SecretMask.leadOf(text, place.start())));
+        KnownSecrets.add(new KnownSecret(ShellText.unescaped(value, quote), place.name(), lead));
       }
     }
   }

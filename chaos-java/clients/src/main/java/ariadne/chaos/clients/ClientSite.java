@@ -43,31 +43,6 @@ public record ClientSite(
     LongSupplier breaks,
     Consumer<String> remarks,
     Consumer<SentRequest> calibrationRequests) {
-  /** A site that knows only its own node by name. */
-  public ClientSite(
-      String node,
-      String address,
-      Map<String, String> environment,
-      Path directory,
-      long answerMillis,
-      Map<String, String> nodeAddresses,
-      LongSupplier breaks,
-      Consumer<String> remarks) {
-    this(
-        node,
-        address,
-        environment,
-        directory,
-        answerMillis,
-        0,
-        nodeAddresses,
-        List.copyOf(nodeAddresses.values()),
-        Map.of(address, node),
-        any -> environment,
-        breaks,
-        remarks,
-        request -> {});
-  }
 
   /** How long a client program may take to start. A short limit for nodes does not reduce it. */
   long readyMillis() {

@@ -32,6 +32,11 @@ final class JdbcDatabase implements Database {
     Reply run(SqlTable table, SqlTable.Statements sql) throws SQLException;
   }
 
+  /** The statements of an update that has no condition and no result. */
+  private interface TableUpdate {
+    void run(SqlTable table, SqlTable.Statements sql) throws SQLException;
+  }
+
   JdbcDatabase(JdbcClients clients, ClientSite site) {
     this.clients = clients;
     this.site = site;
@@ -55,6 +60,14 @@ final class JdbcDatabase implements Database {
     return reply;
   }
 
+  private Reply update(TableUpdate update) throws InterruptedException {
+    return execute(
+        (table, sql) -> {
+          update.run(table, sql);
+          return DONE;
+        });
+  }
+
   private static Reply returning(String value) {
     return new Reply(ReplyStatus.OK, value, "");
   }
@@ -70,11 +83,7 @@ final class JdbcDatabase implements Database {
 
   @Override
   public Reply put(String key, String value) throws InterruptedException {
-    return execute(
-        (table, sql) -> {
-          table.write(sql, key, StoredValues.small(value));
-          return DONE;
-        });
+    return update((table, sql) -> table.write(sql, key, StoredValues.small(value)));
   }
 
   @Override
@@ -102,21 +111,12 @@ final class JdbcDatabase implements Database {
   @Override
   public Reply call(String function, String key, String value) throws InterruptedException {
     return switch (function) {
-      case "add" ->
-          execute(
-              (table, sql) -> {
-                table.append(sql, key, value);
-                return DONE;
-              });
+      case "add" -> update((table, sql) -> table.append(sql, key, value));
       case "members" ->
           execute(
               (table, sql) -> returning("[" + Objects.toString(table.read(sql, key), "") + "]"));
       case "increment" ->
-          execute(
-              (table, sql) -> {
-                table.increment(sql, key, Integer.parseInt(value));
-                return DONE;
-              });
+          update((table, sql) -> table.increment(sql, key, Integer.parseInt(value)));
       case "count" -> execute((table, sql) -> returning(table.count(sql, key)));
       default -> Database.super.call(function, key, value);
     };
@@ -127,12 +127,7 @@ final class JdbcDatabase implements Database {
     for (Object step : steps) {
       String key = ((List<?>) step).get(1).toString();
       if (clients.setup().needsRow(key)) {
-        Reply reserved =
-            execute(
-                (table, sql) -> {
-                  table.reserve(sql, key);
-                  return DONE;
-                });
+        Reply reserved = update((table, sql) -> table.reserve(sql, key));
         if (reserved.status() != ReplyStatus.OK) {
           return new Reply(ReplyStatus.FAILED, null, reserved.reason());
         }

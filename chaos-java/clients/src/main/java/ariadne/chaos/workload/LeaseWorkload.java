@@ -109,9 +109,7 @@ final class LeaseWorkload implements Workload {
               reply.value() == null ? op.ok(now) : op.ok(StoredValues.answered(reply.value()), now);
           case MISMATCH -> op.failedCas(StoredValues.answered(reply.value()), now);
           // A lost renewal does no harm: the holder tries again.
-          case INDETERMINATE ->
-              op.f().equals("renew") ? op.fail(reply.reason(), now) : op.info(reply.reason(), now);
-          default -> op.fail(reply.reason(), now);
+          default -> reply.completion(op, !op.f().equals("renew"), now);
         };
     remember(op, reply.status(), now);
     return done.withNode(database.node());

@@ -113,17 +113,13 @@ final class LogWorkload implements Workload {
   private Op send(Op op, Database database, LongSupplier clock) throws InterruptedException {
     Database.Reply reply = database.call("send", name(op), Edn.print(op.value()));
     long now = clock.getAsLong();
-    return switch (reply.status()) {
-      case OK -> {
-        acknowledged.get(op.key()).add(op.value());
-        // Not every client learns the offset.
-        yield StoredValues.answered(reply.value()) instanceof Long offset
-            ? op.ok(List.of(offset, op.value()), now)
-            : op.ok(now);
-      }
-      case INDETERMINATE -> op.info(reply.reason(), now);
-      default -> op.fail(reply.reason(), now);
-    };
+    if (reply.status() != Database.ReplyStatus.OK) {
+      return reply.completion(op, true, now);
+    }
+    acknowledged.get(op.key()).add(op.value());
+    return StoredValues.answered(reply.value()) instanceof Long offset
+        ? op.ok(List.of(offset, op.value()), now)
+        : op.ok(now);
   }
 
   private static String name(Op op) {

@@ -1,5 +1,6 @@
 package ariadne.chaos.workload;
 
+import ariadne.chaos.json.JsonValues;
 import ariadne.chaos.workload.Database.Exchange;
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
@@ -8,18 +9,16 @@ import ariadne.checker.edn.Keyword;
 import ariadne.checker.history.ReplyOutcome;
 import ariadne.command.BadInput;
 import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -71,12 +70,6 @@ public final class ProgramDatabase implements Database {
    * @param environment tells the program which node to use
    * @param log gets what it prints to standard error
    * @param node the name of the node
-   */
-  public ProgramDatabase(String command, Map<String, String> environment, Path log, String node) {
-    this(command, environment, log, node, ANSWER_MILLIS);
-  }
-
-  /**
    * @param answerMillis after which the program is ended, and the next operation starts it again
    */
   public ProgramDatabase(
@@ -306,18 +299,12 @@ public final class ProgramDatabase implements Database {
   }
 
   private static String line(String function, String... fields) {
-    StringWriter text = new StringWriter();
-    try (JsonGenerator json = JSON.createGenerator(text)) {
-      json.writeStartObject();
-      json.writeStringField("f", function);
-      for (int i = 0; i < fields.length; i += 2) {
-        json.writeStringField(fields[i], fields[i + 1]);
-      }
-      json.writeEndObject();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e); // It is written to a text.
+    Map<String, String> request = new LinkedHashMap<>();
+    request.put("f", function);
+    for (int i = 0; i < fields.length; i += 2) {
+      request.put(fields[i], fields[i + 1]);
     }
-    return text.append('\n').toString();
+    return JsonValues.print(request) + "\n";
   }
 
   private Reply reply(String line, String request) {

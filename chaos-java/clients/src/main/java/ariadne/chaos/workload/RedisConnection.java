@@ -52,15 +52,11 @@ final class RedisConnection {
   }
 
   private static byte[] request(String... words) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    out.writeBytes(("*" + words.length + "\r\n").getBytes(StandardCharsets.US_ASCII));
+    StringBuilder out = new StringBuilder("*" + words.length + "\r\n");
     for (String word : words) {
-      byte[] bytes = word.getBytes(StandardCharsets.UTF_8);
-      out.writeBytes(("$" + bytes.length + "\r\n").getBytes(StandardCharsets.US_ASCII));
-      out.writeBytes(bytes);
-      out.writeBytes(new byte[] {'\r', '\n'});
+      out.append("$" + word.getBytes(StandardCharsets.UTF_8).length + "\r\n" + word + "\r\n");
     }
-    return out.toByteArray();
+    return out.toString().getBytes(StandardCharsets.UTF_8);
   }
 
   /** A text, a list, an error, or null. */

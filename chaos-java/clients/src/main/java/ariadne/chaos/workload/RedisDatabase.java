@@ -59,12 +59,6 @@ public final class RedisDatabase implements Database {
   /**
    * @param node the name of the node at that address
    * @param address HOST:PORT
-   */
-  public RedisDatabase(String node, String address) {
-    this(node, address, ANSWER_MILLIS, Map.of(), Map.of(address, node));
-  }
-
-  /**
    * @param answerMillis how long a whole answer may take
    * @param nodeAddresses the targets of redirects that may be followed, and where to reach them
    * @param nodeNames the node at each address

@@ -1,7 +1,6 @@
 package ariadne.chaos.workload;
 
 import ariadne.checker.edn.Edn;
-import ariadne.checker.edn.EdnException;
 import ariadne.checker.history.Op;
 import ariadne.checker.model.SequentialModel;
 import java.util.ArrayList;
@@ -110,13 +109,9 @@ final class SetWorkload implements Workload {
   }
 
   private static List<?> members(String text) {
-    try {
-      return text == null
-          ? List.of()
-          : Edn.parse(text) instanceof List<?> elements ? elements : List.of(text);
-    } catch (EdnException e) {
-      return List.of(text);
-    }
+    return text == null
+        ? List.of()
+        : StoredValues.answered(text) instanceof List<?> elements ? elements : List.of(text);
   }
 
   private static Op add(Op op, String key, String read, Database database, LongSupplier clock)

@@ -191,7 +191,7 @@ final class DyingServerTest {
 
   private Database connect(ClientFactory clients, String address) {
     return clients.connect(
-        new ClientSite(
+        SingleNodeSite.of(
             "n1",
             address,
             Map.of("LAB_ADDRESS", address),

@@ -59,7 +59,7 @@ final class LoopbackServer implements AutoCloseable {
   }
 
   static ClientSite site(String address, Map<String, String> nodes) {
-    return new ClientSite(
+    return SingleNodeSite.of(
         "n1",
         address,
         Map.of("LAB_ADDRESS", address),

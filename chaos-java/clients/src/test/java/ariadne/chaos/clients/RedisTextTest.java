@@ -7,6 +7,7 @@ import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.chaos.workload.RedisAnswers;
 import ariadne.chaos.workload.RedisDatabase;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +22,7 @@ final class RedisTextTest {
     UnaryOperator<String> store =
         command -> fails.get() ? "+no way" : command.startsWith("GET") ? "$1\r\n5" : success;
     try (LoopbackServer server = LoopbackServer.ofRedis(store);
-        RedisDatabase client = new RedisDatabase("n1", server.address())) {
+        RedisDatabase client = connect(server.address())) {
       assertThat(client.put("r1", "5").status()).isEqualTo(ReplyStatus.OK);
       assertThat(client.put("r1", "6").status()).isEqualTo(ReplyStatus.OK);
       fails.set(true);
@@ -39,12 +40,17 @@ final class RedisTextTest {
     RedisAnswers answers = new RedisAnswers();
     try (LoopbackServer server =
             LoopbackServer.ofRedis(it -> isFirst.getAndSet(false) ? first : "+too few");
-        RedisDatabase client = new RedisDatabase("n1", server.address()).sharing(answers)) {
+        RedisDatabase client = connect(server.address()).sharing(answers)) {
       assertThat(client.append("a1", "10000001").status()).isEqualTo(ReplyStatus.OK);
       assertThat(client.append("a1", "10000002").status()).isEqualTo(status);
       AnswerRules rules = answers.rules();
       assertThat(rules.doubt(rules.rows().get(client.answerRow())).isPresent())
           .isEqualTo(status == ReplyStatus.OK);
     }
+  }
+
+  private static RedisDatabase connect(String address) {
+    return new RedisDatabase(
+        "n1", address, RedisDatabase.ANSWER_MILLIS, Map.of(), Map.of(address, "n1"));
   }
 }

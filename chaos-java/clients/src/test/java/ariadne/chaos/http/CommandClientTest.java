@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ariadne.chaos.clients.ClientFactory;
 import ariadne.chaos.clients.ClientKind;
 import ariadne.chaos.clients.ClientSite;
+import ariadne.chaos.clients.SingleNodeSite;
 import ariadne.chaos.workload.AnswerRules;
 import ariadne.chaos.workload.BadAnswer;
 import ariadne.chaos.workload.Database;
@@ -70,7 +71,7 @@ class CommandClientTest {
   }
 
   private ClientSite site(long answerMillis) {
-    return new ClientSite(
+    return SingleNodeSite.of(
         "n1", "a:1", Map.of(), dir, answerMillis, Map.of(), () -> 0, remarks::add);
   }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.chaos.clients.ClientKind;
-import ariadne.chaos.clients.ClientSite;
+import ariadne.chaos.clients.SingleNodeSite;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import java.io.IOException;
@@ -36,7 +36,8 @@ class CurlCommandTest {
         .factory(
             "command",
             new ClientKind.ClientContext(properties::get, null, true, dir, Map.of(), dir::resolve))
-        .connect(new ClientSite("n1", "a:1", variables, dir, 20_000, Map.of(), () -> 0, it -> {}));
+        .connect(
+            SingleNodeSite.of("n1", "a:1", variables, dir, 20_000, Map.of(), () -> 0, it -> {}));
   }
 
   @ParameterizedTest

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.clients.ClientFactory;
 import ariadne.chaos.clients.ClientKind;
-import ariadne.chaos.clients.ClientSite;
+import ariadne.chaos.clients.SingleNodeSite;
 import ariadne.chaos.workload.Database;
 import ariadne.command.Secrets;
 import com.sun.net.httpserver.HttpExchange;
@@ -133,7 +133,7 @@ public final class MockStore implements AutoCloseable {
     Map<String, String> nodes =
         others.stream().collect(Collectors.toMap(MockStore::address, MockStore::address));
     return factory.connect(
-        new ClientSite(
+        SingleNodeSite.of(
             "n1", address(), Map.of(), Path.of(""), 20_000, nodes, () -> 0, remarks::add));
   }
 
@@ -144,7 +144,7 @@ public final class MockStore implements AutoCloseable {
     try (MockStore usual = new MockStore()) {
       factory
           .connect(
-              new ClientSite(
+              SingleNodeSite.of(
                   "n1",
                   usual.address(),
                   Map.of(),
@@ -156,7 +156,7 @@ public final class MockStore implements AutoCloseable {
           .cas("k", null, "1");
     }
     return factory.connect(
-        new ClientSite(
+        SingleNodeSite.of(
             "n1", address, Map.of(), Path.of(""), answerMillis, Map.of(), breaks, remark -> {}));
   }
 

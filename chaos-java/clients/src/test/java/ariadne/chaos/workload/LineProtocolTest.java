@@ -57,7 +57,8 @@ final class LineProtocolTest {
         script,
         Map.of("SEEN", directory.resolve("seen").toString()),
         directory.resolve("client.log"),
-        "n1");
+        "n1",
+        ProgramDatabase.ANSWER_MILLIS);
   }
 
   /** All operations of all workloads, one step of a transaction at a time. */

@@ -25,7 +25,11 @@ final class ProgramDatabaseTest {
 
   private ProgramDatabase client(String script) {
     return new ProgramDatabase(
-        script, Map.of("LAB_ADDRESS", "10.0.0.1:8080"), directory.resolve("client.log"), "n1");
+        script,
+        Map.of("LAB_ADDRESS", "10.0.0.1:8080"),
+        directory.resolve("client.log"),
+        "n1",
+        ProgramDatabase.ANSWER_MILLIS);
   }
 
   private Reply answered(String line) throws InterruptedException {

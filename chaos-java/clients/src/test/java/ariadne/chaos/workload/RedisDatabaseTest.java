@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
@@ -25,7 +26,7 @@ final class RedisDatabaseTest {
   private Reply answered(String answer, Function<RedisDatabase, Reply> call)
       throws IOException, InterruptedException, ExecutionException {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        RedisDatabase client = new RedisDatabase("n1", "127.0.0.1:" + server.getLocalPort())) {
+        RedisDatabase client = connect("127.0.0.1:" + server.getLocalPort())) {
       CompletableFuture<String> received = new CompletableFuture<>();
       Thread.ofVirtual().start(() -> serve(server, answer, received));
       Reply reply = call.apply(client);
@@ -140,5 +141,10 @@ final class RedisDatabaseTest {
     assertThat(answered("", client -> client.put("r1", "5")).status())
         .isEqualTo(ReplyStatus.INDETERMINATE);
     assertThat(answered("", client -> client.get("r1")).status()).isEqualTo(ReplyStatus.FAILED);
+  }
+
+  private static RedisDatabase connect(String address) {
+    return new RedisDatabase(
+        "n1", address, RedisDatabase.ANSWER_MILLIS, Map.of(), Map.of(address, "n1"));
   }
 }

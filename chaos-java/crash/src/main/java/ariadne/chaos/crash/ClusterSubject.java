@@ -254,7 +254,7 @@ final class ClusterSubject implements CrashSubject {
   @Override
   public void verify(WriteLedger ledger, Scrutiny scrutiny)
       throws SubjectFailure, InterruptedException {
-    verified(writer, ledger, scrutiny);
+    verified(writer, ledger, Set.of(), scrutiny);
   }
 
   @Override
@@ -262,11 +262,6 @@ final class ClusterSubject implements CrashSubject {
     Map<String, CrashSymptom> exits = new TreeMap<>();
     nodes.forEach(node -> node.exit().ifPresent(it -> exits.put(node.name(), it)));
     return exits;
-  }
-
-  private Map<String, String> verified(DatabaseNode node, WriteLedger ledger, Scrutiny scrutiny)
-      throws SubjectFailure, InterruptedException {
-    return verified(node, ledger, Set.of(), scrutiny);
   }
 
   /**
@@ -383,7 +378,7 @@ final class ClusterSubject implements CrashSubject {
       }
       Set<String> newKeys = Set.of();
       if (majorityServes && servesWithout(late)) {
-        verified(writer, ledger, scrutiny);
+        verified(writer, ledger, Set.of(), scrutiny);
         if (writer.ask(it -> it.put(MAJORITY_KEY, "1")).status() == Database.ReplyStatus.OK) {
           newKeys = Set.of(MAJORITY_KEY);
         }

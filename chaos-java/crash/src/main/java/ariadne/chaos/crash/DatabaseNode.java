@@ -11,6 +11,7 @@ import ariadne.chaos.workload.AnswerTable;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.SeenAnswer;
 import ariadne.chaos.workload.SeenAnswer.AnswerEvidence;
+import ariadne.chaos.workload.TrialOperation.TrialRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -24,11 +25,6 @@ final class DatabaseNode {
   private static final long RETRY_MILLIS = 25;
   private static final long STOP_MILLIS = 10_000;
   private static final long MAINTENANCE_SECONDS = 30;
-
-  /** A request to the node. */
-  interface NodeRequest {
-    Database.Reply send(Database client) throws InterruptedException;
-  }
 
   private final String name;
   private final Lab lab;
@@ -88,7 +84,7 @@ final class DatabaseNode {
     awaitListening(millis);
   }
 
-  private NodeRequest opening(Path directory) {
+  private TrialRequest opening(Path directory) {
     isIdle = false;
     lab.dataExchanged(name, false); // The process formats an empty directory itself.
     return it -> it.call("open", directory.toString(), null);
@@ -176,14 +172,14 @@ final class DatabaseNode {
     insist(availability(), millis, SymptomKind.NOT_AVAILABLE);
   }
 
-  private NodeRequest availability() {
+  private TrialRequest availability() {
     return !database.program().ready("").isEmpty() && cluster instanceof AnyCluster programs
         ? it -> programs.askReady(name)
         : it -> it.get(CrashWorkload.PROBE_KEY);
   }
 
   /** Sends a request once. */
-  Database.Reply ask(NodeRequest request) throws InterruptedException {
+  Database.Reply ask(TrialRequest request) throws InterruptedException {
     Database.Reply reply = request.send(client());
     if (reply.value() != null && isInDoubt()) { // Probably an error text, not data.
       reply = new Database.Reply(Database.ReplyStatus.FAILED, null, client().rawAnswer());
@@ -233,7 +229,7 @@ final class DatabaseNode {
    * @throws SubjectFailure of this kind after the time, or at once if the node or a watched peer
    *     has exited
    */
-  String insist(NodeRequest request, long millis, SymptomKind kind)
+  String insist(TrialRequest request, long millis, SymptomKind kind)
       throws SubjectFailure, InterruptedException {
     String refusal = ""; // The first one: a program may give up after it, and exit.
     for (long end = after(millis); ; TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS)) {

@@ -2,6 +2,7 @@ package ariadne.chaos.image;
 
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabSettings;
+import ariadne.chaos.lab.NodeIo;
 import ariadne.chaos.lab.NodeProgram;
 import ariadne.chaos.lab.NodeProgram.NodeContext;
 import ariadne.chaos.lab.ProxyBypass;
@@ -108,7 +109,9 @@ public final class ImageProgram implements NodeProgram {
             .sorted()
             .toList();
     this.variables = Map.copyOf(variables);
-    place = new ShellProgram("", port.isPresent() ? port : port(image), others, false, folder);
+    place =
+        new ShellProgram(
+            "", port.isPresent() ? port : port(image), others, false, folder, NodeIo.DEFAULT);
   }
 
   /** Many images declare no volume, and keep their data in the working directory. */

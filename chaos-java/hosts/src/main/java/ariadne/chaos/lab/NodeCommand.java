@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The program of an Ariadne node: the unmodified one or a mutant.
@@ -130,17 +131,10 @@ public record NodeCommand(List<String> program, List<String> extraServerArgs)
   }
 
   private static String escaped(String value) {
-    StringBuilder escaped = new StringBuilder();
-    for (int i = 0; i < value.length(); i++) {
-      char c = value.charAt(i);
-      if (c == '\\') {
-        escaped.append("\\\\");
-      } else if (c < 0x20 || c > 0x7e) {
-        escaped.append(String.format("\\u%04x", (int) c));
-      } else {
-        escaped.append(c);
-      }
-    }
-    return escaped.toString();
+    return value
+        .replace("\\", "\\\\")
+        .chars()
+        .mapToObj(c -> c < 0x20 || c > 0x7e ? "\\u%04x".formatted(c) : Character.toString(c))
+        .collect(Collectors.joining());
   }
 }

@@ -46,20 +46,10 @@ public record ShellProgram(
     }
   }
 
-  /** A TCP server that listens where the lab tells it to. */
-  public ShellProgram(
-      String start,
-      OptionalInt port,
-      Map<String, String> variables,
-      boolean readsLabClock,
-      Optional<Path> folder) {
-    this(start, port, variables, readsLabClock, folder, NodeIo.DEFAULT);
-  }
-
-  /** A command without a folder. */
+  /** A TCP server without a folder, which listens where the lab tells it to. */
   public ShellProgram(
       String start, OptionalInt port, Map<String, String> variables, boolean readsLabClock) {
-    this(start, port, variables, readsLabClock, Optional.empty());
+    this(start, port, variables, readsLabClock, Optional.empty(), NodeIo.DEFAULT);
   }
 
   @Override

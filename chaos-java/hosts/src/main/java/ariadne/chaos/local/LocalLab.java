@@ -470,12 +470,12 @@ final class LocalLab
 
   @Override
   public List<NodeRun> runs(String node) {
-    return process(node).runs();
+    return process(node).runLog().runs();
   }
 
   @Override
   public List<NodeRun> runsSoFar(String node) {
-    return process(node).runsSoFar();
+    return process(node).runLog().runsSoFar();
   }
 
   @Override
@@ -509,13 +509,13 @@ final class LocalLab
   @Override
   public LogCopier followLogs(String node, List<String> names) {
     LogCopier copier = Lab.super.followLogs(node, names);
-    process(node).followLogs(copier);
+    process(node).runLog().follow(copier);
     return copier;
   }
 
   @Override
   public LogExcerpt logExcerpt(String node) {
-    return process(node).logExcerpt();
+    return process(node).runLog().excerpt();
   }
 
   Path dataDir(String node) {

@@ -3,7 +3,6 @@ package ariadne.chaos.local;
 import ariadne.chaos.clock.NodeWallClock;
 import ariadne.chaos.clock.ProcessClocks;
 import ariadne.chaos.clock.StartTracer;
-import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.lab.DataDisks;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabSettings;
@@ -13,8 +12,6 @@ import ariadne.chaos.lab.NodeEffort;
 import ariadne.chaos.lab.NodeProgram;
 import ariadne.chaos.lab.ParallelTasks;
 import ariadne.chaos.lab.SystemTool;
-import ariadne.chaos.logs.LogCopier;
-import ariadne.chaos.logs.LogExcerpt;
 import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.network.LocalNetwork;
 import ariadne.chaos.process.BoundSocket;
@@ -118,10 +115,6 @@ final class NodeProcess {
     setClock(ClockSetting.TRUE);
   }
 
-  LocalNetwork.NodeNetwork nodeNetwork() {
-    return nodeNetwork;
-  }
-
   Map<String, String> environment() {
     return program.environment(context());
   }
@@ -130,12 +123,8 @@ final class NodeProcess {
     return directory.resolve(NodeLog.NAME);
   }
 
-  List<NodeRun> runs() {
-    return runs.runs();
-  }
-
-  List<NodeRun> runsSoFar() {
-    return runs.runsSoFar();
+  RunLog runLog() {
+    return runs;
   }
 
   synchronized boolean isRunning() {
@@ -527,13 +516,5 @@ final class NodeProcess {
 
   NodeEffort effort() {
     return NodeEffort.of(family.pids());
-  }
-
-  LogExcerpt logExcerpt() {
-    return runs.excerpt();
-  }
-
-  void followLogs(LogCopier copier) {
-    runs.follow(copier);
   }
 }

@@ -38,15 +38,6 @@ public sealed interface LocalNetwork extends AutoCloseable permits NamespaceNetw
       String labHost,
       List<String> candidates) {
 
-    NodeNetwork(
-        String listen,
-        String admin,
-        Map<String, String> members,
-        List<String> launcher,
-        String labHost) {
-      this(listen, admin, members, launcher, labHost, List.of(listen));
-    }
-
     /** Parses HOST:PORT. */
     public static InetSocketAddress parse(String address) {
       int colon = address.lastIndexOf(':');

@@ -44,7 +44,8 @@ public final class ProxyNetwork implements LocalNetwork {
                 HOST + ":" + ports.get(nodes.size() + index),
                 members,
                 List.of(),
-                ""));
+                "",
+                List.of(members.get(from))));
       }
     } catch (RuntimeException e) {
       proxy.close();
@@ -72,8 +73,7 @@ public final class ProxyNetwork implements LocalNetwork {
     Map<String, String> addresses = new LinkedHashMap<>();
     nodeNetworks.forEach(
         (node, network) -> {
-          int port = Integer.parseInt(network.listen().substring(HOST.length() + 1));
-          InetSocketAddress target = new InetSocketAddress(HOST, port);
+          InetSocketAddress target = NodeNetwork.parse(network.listen());
           addresses.put(node, HOST + ":" + clientProxy.open(CLIENTS, node, target));
         });
     return addresses;

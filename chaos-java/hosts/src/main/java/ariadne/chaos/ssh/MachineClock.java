@@ -5,6 +5,7 @@ import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.NoEffectException;
 import ariadne.faults.ClockSetting;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -68,7 +69,10 @@ final class MachineClock {
   private final SshMachine machine;
   private final String virtualization;
   private final ClockMechanism mechanism;
+
+  /** The variant of libfaketime for programs with threads. */
   private final Optional<Path> faketime;
+
   private final ClockFileUse fileUse;
   private final boolean hasOwnClock;
   private boolean prepared;
@@ -172,10 +176,26 @@ final class MachineClock {
     Map<String, String> environment = new TreeMap<>();
     environment.put("ARIADNE_LAB_CLOCK", LAB_CLOCK);
     if (mechanism == ClockMechanism.FAKETIME) {
-      environment.putAll(
-          new Faketime(faketime.orElseThrow()).environment(Path.of(FAKETIME_OFFSET)));
+      environment.putAll(faketimeVariables());
     }
     return environment;
+  }
+
+  /**
+   * The only settings of libfaketime found with which a JVM still waits for the right time. They
+   * shift the wall clock of the whole process, and leave the monotonic clock as it is: a JVM hangs
+   * when that is faked and then changed.
+   */
+  private Map<String, String> faketimeVariables() {
+    return Map.ofEntries(
+        Map.entry("LD_PRELOAD", faketime.orElseThrow().toString()),
+        Map.entry("FAKETIME_TIMESTAMP_FILE", FAKETIME_OFFSET),
+        Map.entry("FAKETIME_DONT_FAKE_MONOTONIC", "1"),
+        Map.entry("FAKETIME_FORCE_MONOTONIC_FIX", "0"),
+        Map.entry("FAKETIME_NO_CACHE", "1"),
+        // Otherwise files seem to be created at another time, and the node takes its directory for
+        // a copy.
+        Map.entry("NO_FAKE_STAT", "1"));
   }
 
   void set(ClockSetting setting) {
@@ -202,7 +222,8 @@ final class MachineClock {
               SshMachine.replaceFile(LAB_CLOCK, withoutOffset(setting))
                   + " && "
                   + SshMachine.replaceFile(
-                      FAKETIME_OFFSET, Faketime.offsetLine(setting.offsetMillis())));
+                      FAKETIME_OFFSET,
+                      String.format(Locale.ROOT, "%+.3f%n", setting.offsetMillis() / 1000.0)));
       case LAB_CLOCK -> machine.run(SshMachine.replaceFile(LAB_CLOCK, setting.labClockLine()));
       case NONE -> throw new LabException("the clock of " + machine.host() + " can't be set");
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabSettings;
+import ariadne.chaos.lab.NodeIo;
 import ariadne.chaos.lab.ShellProgram;
 import ariadne.faults.ProgramFault;
 import java.io.IOException;
@@ -46,7 +47,8 @@ final class ProgramMechanismTest {
             OptionalInt.empty(),
             Map.of(),
             false,
-            Optional.of(directory.resolve("database")));
+            Optional.of(directory.resolve("database")),
+            NodeIo.DEFAULT);
     Lab lab =
         LocalLabChoice.of("proxy")
             .open(new LabSettings(List.of("n1", "n2"), "c", directory.resolve("lab"), nodes));

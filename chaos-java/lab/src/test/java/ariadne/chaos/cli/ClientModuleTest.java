@@ -34,9 +34,14 @@ final class ClientModuleTest {
             program.environment(),
             directory,
             20_000,
+            0,
             Map.of(),
+            List.of(),
+            Map.of("127.0.0.1:1", "n1"),
+            node -> program.environment(),
             () -> 0,
-            it -> {});
+            remark -> {},
+            request -> {});
     try (Database client = program.clients().connect(site)) {
       assertThat(client.get("r1").value()).isEqualTo("/own");
     }
