@@ -1,6 +1,7 @@
 package ariadne.databases;
 
 import ariadne.chaos.cluster.AnyCluster;
+import ariadne.chaos.lab.DataDisks;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.local.LocalLabChoice;
@@ -110,7 +111,7 @@ final class ClientConformance {
     long startMillis = TimeUnit.SECONDS.toMillis(target.folder().startSeconds());
     try (Lab lab =
             LocalLabChoice.of("namespaces")
-                .factory(nodes.program())
+                .factory(nodes.program(), DataDisks.ORDINARY)
                 .opener()
                 .open(names, "conformance", Path.of(args[1]), 0);
         AnyCluster cluster = new AnyCluster(lab, target.program(), 0, System.out::println)) {
