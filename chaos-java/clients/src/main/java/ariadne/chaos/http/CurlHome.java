@@ -40,7 +40,8 @@ record CurlHome(Path folder) implements AutoCloseable {
         BadInput.require(
             !UNOBSERVED.matcher(stages[i]).find()
                 || (setsExitCode && FAILS.matcher(stages[i]).find()),
-            "\"%s\": the lab can't see the HTTP status of this curl; add -fsS to it, and put no | after it"
+            ("\"%s\": the lab can't see the HTTP status of this curl; add -fsS to it,"
+                    + " and put no | after it")
                 .formatted(command));
       }
     }
