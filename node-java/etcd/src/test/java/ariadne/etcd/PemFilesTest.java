@@ -77,6 +77,24 @@ class PemFilesTest {
     }
   }
 
+  @Test
+  void membersWithAutomaticCertificatesAcceptEachOther() throws Exception {
+    PemFiles automatic = new PemFiles(null, null, null, true);
+    SSLContext accepting = automatic.betweenNodes().context();
+    SSLContext dialing = automatic.betweenNodes().context();
+    try (SSLServerSocket server =
+            (SSLServerSocket)
+                accepting
+                    .getServerSocketFactory()
+                    .createServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        SSLSocket client = (SSLSocket) dialing.getSocketFactory().createSocket()) {
+      client.connect(server.getLocalSocketAddress());
+      Thread other = Thread.ofVirtual().start(() -> answer(server));
+      assertThat(client.getInputStream().read()).isEqualTo(7);
+      other.join();
+    }
+  }
+
   private static void answer(SSLServerSocket server) {
     try (SSLSocket accepted = (SSLSocket) server.accept()) {
       accepted.getOutputStream().write(7);

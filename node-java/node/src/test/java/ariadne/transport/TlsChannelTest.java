@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.testing.Scale;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.Random;
 import javax.net.ssl.SSLContext;
@@ -21,8 +22,16 @@ class TlsChannelTest {
   private final RecordingHandler client = new RecordingHandler();
 
   @BeforeAll
-  static void createCertificate() throws IOException, GeneralSecurityException {
-    settings = SelfSignedCertificate.settings();
+  static void readCertificate() throws Exception {
+    Path files = Path.of(TlsChannelTest.class.getResource("certificates").toURI());
+    SSLContext context =
+        new CertificateFiles(
+                files.resolve("alice.pem"),
+                files.resolve("alice-key.pem"),
+                files.resolve("authority.pem"))
+            .settings()
+            .context();
+    settings = new TlsSettings(context, false, false);
   }
 
   @AfterEach

@@ -1,32 +1,28 @@
-package ariadne.transport;
+package ariadne.etcd;
 
+import ariadne.transport.TlsSettings;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.cert.X509Certificate;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * Certificates that a program makes for itself, by the JDK's keytool. They encrypt, and prove
  * nothing.
  */
-public final class SelfSignedCertificate {
+final class SelfSignedCertificate {
   /** The file exists only while it is read. */
   private static final String PASSWORD = "changeit";
 
   private SelfSignedCertificate() {}
 
   /** A new key with its certificate. */
-  public static KeyManagerFactory create() throws IOException, GeneralSecurityException {
+  static KeyManagerFactory create() throws IOException, GeneralSecurityException {
     Path directory = Files.createTempDirectory("certificate");
     Path file = directory.resolve("keys.p12");
     try {
@@ -52,10 +48,7 @@ public final class SelfSignedCertificate {
           PASSWORD,
           "-keystore",
           file.toString());
-      KeyStore keys = KeyStore.getInstance("PKCS12");
-      try (InputStream in = Files.newInputStream(file)) {
-        keys.load(in, PASSWORD.toCharArray());
-      }
+      KeyStore keys = KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray());
       KeyManagerFactory managers =
           KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
       managers.init(keys, PASSWORD.toCharArray());
@@ -67,9 +60,10 @@ public final class SelfSignedCertificate {
   }
 
   /** For both ends of a connection, which then trust everybody. */
-  public static TlsSettings settings() throws IOException, GeneralSecurityException {
+  static TlsSettings settings() throws IOException, GeneralSecurityException {
     SSLContext context = SSLContext.getInstance("TLS");
-    context.init(create().getKeyManagers(), new TrustManager[] {new TrustsEverybody()}, null);
+    context.init(
+        create().getKeyManagers(), InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
     return new TlsSettings(context, false, false);
   }
 
@@ -83,31 +77,6 @@ public final class SelfSignedCertificate {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);
-    }
-  }
-
-  private static final class TrustsEverybody extends X509ExtendedTrustManager {
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {}
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) {}
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) {}
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) {}
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type) {}
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type) {}
-
-    @Override
-    public X509Certificate[] getAcceptedIssuers() {
-      return new X509Certificate[0];
     }
   }
 }
