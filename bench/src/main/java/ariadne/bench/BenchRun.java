@@ -8,6 +8,7 @@ import ariadne.bench.report.MachineInfo;
 import ariadne.bench.report.ResultRow;
 import ariadne.bench.report.ResultTable;
 import ariadne.command.BadInput;
+import ariadne.command.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,6 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -151,12 +151,10 @@ final class BenchRun {
 
   /** Keeps the logs and deletes the data: it is large, and the next round starts without any. */
   private static void deleteData(Path peerDirectory) throws IOException {
-    try (Stream<Path> all = Files.walk(peerDirectory)) {
-      for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-        boolean kept =
-            path.getParent().equals(peerDirectory) && path.toString().matches(".*\\.(log|jfr)");
-        if (!kept && !path.equals(peerDirectory)) {
-          Files.delete(path);
+    try (Stream<Path> entries = Files.list(peerDirectory)) {
+      for (Path path : entries.toList()) {
+        if (!path.toString().matches(".*\\.(log|jfr)")) {
+          FileTrees.delete(path);
         }
       }
     }

@@ -1,6 +1,7 @@
 package ariadne.bench.report;
 
 import ariadne.bench.peer.Peer;
+import ariadne.chaos.report.PageTemplate;
 import ariadne.chaos.report.ReportPage;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The result page, in the style of the lab's report: one file that needs no network. */
 public final class BenchPage {
@@ -41,38 +43,23 @@ public final class BenchPage {
     parts.put("data", BenchResults.json(rows).replace("<", "\\u003c"));
     parts.put("d3", ReportPage.d3());
     parts.put("script", resource("bench.js"));
-    StringBuilder page = new StringBuilder();
-    String[] pieces = resource("page.html").split("\\[\\[|]]", -1);
-    for (int i = 0; i < pieces.length; i++) {
-      page.append(i % 2 == 0 ? pieces[i] : parts.get(pieces[i]));
-    }
-    Files.writeString(file, page);
+    Files.writeString(file, PageTemplate.fill("/ariadne/bench/report/page.html", parts));
   }
 
   private static String facts(Map<String, String> facts) {
     StringBuilder out = new StringBuilder();
-    facts.forEach(
-        (name, value) ->
-            out.append(
-                "<tr><th>"
-                    + html(name)
-                    + "</th><td class=\"long\">"
-                    + html(value)
-                    + "</td></tr>\n"));
+    facts.forEach((name, value) -> out.append(fact(name, value)));
     return out.toString();
   }
 
   private static String peers(List<Peer> peers) {
-    StringBuilder out = new StringBuilder();
-    for (Peer peer : peers) {
-      out.append(
-          "<tr><th>"
-              + html(peer.name())
-              + "</th><td class=\"long\">"
-              + html(peer.comparison())
-              + "</td></tr>\n");
-    }
-    return out.toString();
+    return peers.stream()
+        .map(peer -> fact(peer.name(), peer.comparison()))
+        .collect(Collectors.joining());
+  }
+
+  private static String fact(String name, String value) {
+    return "<tr><th>" + html(name) + "</th><td class=\"long\">" + html(value) + "</td></tr>\n";
   }
 
   private static String failures(List<String> failures) {
@@ -99,15 +86,7 @@ public final class BenchPage {
               + "</td><td>"
               + html(row.peer())
               + "</td>");
-      for (String cell :
-          List.of(
-              ResultTable.rate(row.opsPerSecond()),
-              ResultTable.time(row.p50Micros()),
-              ResultTable.time(row.p99Micros()),
-              ResultTable.ratio(row.ratio()),
-              ResultTable.percent(row.nodesCpu()),
-              ResultTable.percent(row.clientCpu()),
-              ResultTable.integer(row.nodeMb()))) {
+      for (String cell : ResultTable.figures(row)) {
         out.append("<td class=\"n\">" + html(cell) + "</td>");
       }
       out.append("</tr>\n");

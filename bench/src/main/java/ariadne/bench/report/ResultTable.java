@@ -24,21 +24,23 @@ public final class ResultTable {
         out.append(System.lineSeparator());
       }
       before = kind;
-      out.append(
-          String.format(
-              FORMAT,
-              row.op(),
-              row.loadText(),
-              row.peer(),
-              rate(row.opsPerSecond()),
-              time(row.p50Micros()),
-              time(row.p99Micros()),
-              ratio(row.ratio()),
-              percent(row.nodesCpu()),
-              percent(row.clientCpu()),
-              integer(row.nodeMb())));
+      List<String> cells = new ArrayList<>(List.of(row.op(), row.loadText(), row.peer()));
+      cells.addAll(figures(row));
+      out.append(String.format(FORMAT, cells.toArray()));
     }
     return out.toString();
+  }
+
+  /** The cells of a row that hold measurements. */
+  static List<String> figures(ResultRow row) {
+    return List.of(
+        rate(row.opsPerSecond()),
+        time(row.p50Micros()),
+        time(row.p99Micros()),
+        ratio(row.ratio()),
+        percent(row.nodesCpu()),
+        percent(row.clientCpu()),
+        integer(row.nodeMb()));
   }
 
   /** One row in a line, for progress. */
