@@ -262,10 +262,6 @@ public final class PeerConnections implements ConnectionHandler {
     return link(node).isUp();
   }
 
-  public boolean isMember(int node) {
-    return links.containsKey(node);
-  }
-
   /** All links by node id. */
   public List<LinkState> states() {
     List<LinkState> states = new ArrayList<>();

@@ -120,6 +120,16 @@ public final class TransactionCodec {
         : out.i64(opening.since()).i64(opening.client()).toByteArray();
   }
 
+  /** Decodes a transaction that is known to be valid, as each is checked before it is proposed. */
+  public Transaction decodeChecked(byte[] bytes) {
+    try {
+      return decode(bytes);
+    } catch (WireException e) {
+      throw new IllegalStateException(
+          "a decided transaction can't be decoded: " + e.getMessage(), e);
+    }
+  }
+
   /**
    * @throws WireException when the bytes are no transaction, or one over a limit
    */

@@ -4,7 +4,6 @@ import ariadne.client.AriadneClient;
 import ariadne.client.ClientSettings;
 import ariadne.client.Outcome;
 import ariadne.kv.Bytes;
-import ariadne.kv.ClusterConfig;
 import ariadne.kv.Learner;
 import ariadne.kv.Member;
 import ariadne.server.HistoryReplication;
@@ -212,23 +211,16 @@ final class ClusterNodes {
 
   private static List<ClusterMember> members(ClientResponse.MemberList list) {
     List<ClusterMember> members = new ArrayList<>();
-    for (Member member : list.current().members()) {
-      members.add(
-          new ClusterMember(member.id(), member.name(), endpoint(member, list.initial()), null));
+    for (Map.Entry<Member, String> entry : list.addresses().entrySet()) {
+      Member member = entry.getKey();
+      Endpoint endpoint = Endpoint.parse(member.name(), entry.getValue());
+      members.add(new ClusterMember(member.id(), member.name(), endpoint, null));
     }
     for (Learner learner : list.current().learners()) {
       members.add(
           new ClusterMember(learner.id(), "", Endpoint.parse("", learner.address()), learner));
     }
     return members;
-  }
-
-  /** The chain has no addresses of the first members; the flags have them. */
-  static Endpoint endpoint(Member member, ClusterConfig initial) {
-    Member first = initial.named(member.name()); // One that was replaced has a new id.
-    return Endpoint.parse(
-        member.name(),
-        member.address().isEmpty() && first != null ? first.address() : member.address());
   }
 
   /**

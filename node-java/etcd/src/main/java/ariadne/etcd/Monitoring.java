@@ -47,8 +47,7 @@ final class Monitoring {
             local,
             new HealthCheck("linearizable_read", this::readProblem),
             new HealthCheck("non_learner", this::learnerProblem)));
-    addGet(
-        server, "/health", (context, request) -> HttpResponse.of(health(query(context.query()))));
+    addGet(server, "/health", (context, request) -> HttpResponse.of(health(context.queryParams())));
     addGet(server, "/metrics", (context, request) -> HttpResponse.of(metrics()));
   }
 
@@ -56,25 +55,21 @@ final class Monitoring {
     server.route().get(path).build(page);
   }
 
-  private static QueryParams query(String text) {
-    return QueryParams.fromQueryString(text);
-  }
-
   private static void addPage(ServerBuilder server, String path, List<HealthCheck> checks) {
     addGet(
         server,
         path,
         (context, request) -> {
-          Set<String> excluded = Set.copyOf(query(context.query()).getAll("exclude"));
+          Set<String> excluded = Set.copyOf(context.queryParams().getAll("exclude"));
           return page(
               checks.stream().filter(check -> !excluded.contains(check.name())).toList(),
-              query(context.query()).contains("verbose"));
+              context.queryParams().contains("verbose"));
         });
     for (HealthCheck check : checks) {
       addGet(
           server,
           path + "/" + check.name(),
-          (context, request) -> page(List.of(check), query(context.query()).contains("verbose")));
+          (context, request) -> page(List.of(check), context.queryParams().contains("verbose")));
     }
   }
 

@@ -71,8 +71,8 @@ record RunningCluster(String id, ClientResponse.MemberList members) {
   }
 
   private List<String> addresses() {
-    return members.current().members().stream()
-        .map(member -> ClusterNodes.endpoint(member, members.initial()).address())
+    return members.addresses().values().stream()
+        .map(address -> Endpoint.parse("", address).address())
         .toList();
   }
 }

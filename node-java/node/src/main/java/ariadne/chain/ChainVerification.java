@@ -53,22 +53,8 @@ public record ChainVerification(
    * @throws ChainException when the directory is not formatted or can't be read at all
    */
   public static ChainVerification of(FileSystem fileSystem, Path directory) throws ChainException {
-    return of(fileSystem, directory, body -> {});
-  }
-
-  /**
-   * As above, and also checks whether a state can be restored from each snapshot.
-   *
-   * @throws ChainException when the directory is not formatted or can't be read at all
-   */
-  public static ChainVerification of(Path directory, SnapshotCheck check) throws ChainException {
-    return of(new LocalFileSystem(), directory, check);
-  }
-
-  private static ChainVerification of(FileSystem fileSystem, Path directory, SnapshotCheck check)
-      throws ChainException {
     try (DirectoryReader reader = DirectoryReader.open(fileSystem, directory)) {
-      return reader.verify(check);
+      return reader.verify(body -> {});
     }
   }
 }

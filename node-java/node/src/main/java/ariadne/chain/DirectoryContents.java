@@ -50,7 +50,7 @@ final class DirectoryContents {
     contents.corruptRanges.addAll(snapshots.corruptRanges());
     contents.corruptRanges.addAll(contents.repair.corruptRanges());
     if (!contents.scan.log.hasAllVotes()) {
-      throw new LostVotesException(contents.corruptRanges);
+      throw LostVotesException.ofDamage(contents.corruptRanges);
     }
     return contents;
   }
@@ -59,7 +59,7 @@ final class DirectoryContents {
   void reread() throws IOException, ChainException {
     read();
     if (!scan.log.hasAllVotes()) {
-      throw new LostVotesException(repair.corruptRanges());
+      throw LostVotesException.ofDamage(repair.corruptRanges());
     }
   }
 

@@ -139,13 +139,7 @@ final class IdentityFile {
         return damagedFailure(directory.resolve(NAME), "it is missing, and segments are there");
       }
     } catch (IOException e) {
-      throw new ChainException(
-          "can't read "
-              + directory
-              + ": "
-              + e.getMessage()
-              + "; look at the disk, then start the node again",
-          e);
+      throw ChainException.ofDisk("read", directory, e);
     }
     return new UnformattedException(directory);
   }
@@ -159,13 +153,7 @@ final class IdentityFile {
     } catch (NoSuchFileException e) {
       return null;
     } catch (IOException e) {
-      throw new ChainException(
-          "can't read "
-              + file
-              + ": "
-              + e.getMessage()
-              + "; look at the disk, then start the node again",
-          e);
+      throw ChainException.ofDisk("read", file, e);
     }
   }
 
@@ -200,7 +188,7 @@ final class IdentityFile {
   }
 
   private static ChainException damagedFailure(Path file, String reason) {
-    return new LostVotesException(file + ": " + reason, List.of());
+    return LostVotesException.ofDamage(file + ": " + reason);
   }
 
   private static String body(Identity identity) {

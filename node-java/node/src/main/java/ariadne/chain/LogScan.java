@@ -70,13 +70,7 @@ final class LogScan {
           ? scan.readAll(1, 1)
           : scan.readAll(numbers.getFirst(), numbers.getLast());
     } catch (IOException e) {
-      throw new ChainException(
-          "can't read "
-              + directory
-              + ": "
-              + e.getMessage()
-              + "; look at the disk, then start the node again",
-          e);
+      throw ChainException.ofDisk("read", directory, e);
     }
   }
 

@@ -11,29 +11,26 @@ import java.util.List;
 public final class LostVotesException extends ChainException {
   private static final long serialVersionUID = 1;
 
-  private final transient List<CorruptRange> corruptRanges;
+  private LostVotesException(String message) {
+    super(message);
+  }
 
-  LostVotesException(List<CorruptRange> corruptRanges) {
-    this(
+  static LostVotesException ofDamage(List<CorruptRange> corruptRanges) {
+    return ofDamage(
         corruptRanges.isEmpty()
             ? ""
             : corruptRanges.getFirst()
-                + (corruptRanges.size() == 1 ? "" : " and " + (corruptRanges.size() - 1) + " more"),
-        corruptRanges);
+                + (corruptRanges.size() == 1
+                    ? ""
+                    : " and " + (corruptRanges.size() - 1) + " more"));
   }
 
-  LostVotesException(String description, List<CorruptRange> corruptRanges) {
-    super(
+  static LostVotesException ofDamage(String description) {
+    return new LostVotesException(
         "damaged: "
             + description
             + "; what this node promised may be lost: put the file back as it was when the node"
             + " stopped, or this node never votes again under its id");
-    this.corruptRanges = List.copyOf(corruptRanges);
-  }
-
-  private LostVotesException(String message) {
-    super(message);
-    this.corruptRanges = List.of();
   }
 
   /** For a directory that is not the newest of its member, or not the only one. */
@@ -44,10 +41,5 @@ public final class LostVotesException extends ChainException {
             + " directory: "
             + reason
             + "; this node never votes again under its id");
-  }
-
-  /** In the order of the log; empty when the identity can't be read. */
-  public List<CorruptRange> corruptRanges() {
-    return corruptRanges;
   }
 }

@@ -167,15 +167,7 @@ final class Segments implements AutoCloseable {
   }
 
   private ChainException readFailure(int number, long offset, IOException e) {
-    return new ChainException(
-        "can't read "
-            + path(number)
-            + " at byte "
-            + offset
-            + ": "
-            + e.getMessage()
-            + "; look at the disk, then start the node again",
-        e);
+    return ChainException.ofDisk("read", path(number) + " at byte " + offset, e);
   }
 
   /** The next read goes to the file. */

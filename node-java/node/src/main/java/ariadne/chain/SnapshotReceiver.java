@@ -95,7 +95,7 @@ public final class SnapshotReceiver implements AutoCloseable {
     try {
       file.write(ByteBuffer.wrap(bytes), offset);
     } catch (IOException e) {
-      throw Snapshots.failed("write", partFile, e);
+      throw ChainException.ofDisk("write", partFile, e);
     }
     received += bytes.length;
   }
@@ -135,7 +135,7 @@ public final class SnapshotReceiver implements AutoCloseable {
       snapshots.publish(partFile, found);
       return found;
     } catch (IOException e) {
-      throw Snapshots.failed("write", partFile, e);
+      throw ChainException.ofDisk("write", partFile, e);
     }
   }
 
@@ -157,7 +157,7 @@ public final class SnapshotReceiver implements AutoCloseable {
     try {
       file.close();
     } catch (IOException e) {
-      throw Snapshots.failed("close", partFile, e);
+      throw ChainException.ofDisk("close", partFile, e);
     }
   }
 }

@@ -60,13 +60,7 @@ public final class Snapshots {
         }
       }
     } catch (IOException e) {
-      throw new ChainException(
-          "can't read "
-              + directory
-              + ": "
-              + e.getMessage()
-              + "; look at the disk, then start the node again",
-          e);
+      throw ChainException.ofDisk("read", directory, e);
     }
     return snapshots;
   }
@@ -165,7 +159,7 @@ public final class Snapshots {
           fileSystem.delete(file);
         }
       } catch (IOException e) {
-        throw failed("delete", file, e);
+        throw ChainException.ofDisk("delete", file, e);
       }
     }
   }
@@ -187,7 +181,7 @@ public final class Snapshots {
           freed = true;
         }
       } catch (IOException e) {
-        throw failed("delete", file, e);
+        throw ChainException.ofDisk("delete", file, e);
       }
     }
     return freed;
@@ -265,7 +259,7 @@ public final class Snapshots {
       return new SnapshotWriter(
           this, fileSystem, draft(file), height, hash, genesis, clusterConfig);
     } catch (IOException e) {
-      throw failed("write", file, e);
+      throw ChainException.ofDisk("write", file, e);
     }
   }
 
@@ -294,7 +288,7 @@ public final class Snapshots {
     try {
       return new SnapshotStream(fileSystem.openForReading(file), file, genesis);
     } catch (IOException e) {
-      throw failed("read", file, e);
+      throw ChainException.ofDisk("read", file, e);
     }
   }
 
@@ -317,7 +311,7 @@ public final class Snapshots {
       needsScrub = left > 0 && left <= maxBytes;
       return bytes.array();
     } catch (IOException e) {
-      throw failed("read", file, e);
+      throw ChainException.ofDisk("read", file, e);
     } finally {
       if (needsScrub) {
         synchronized (this) {
@@ -354,7 +348,7 @@ public final class Snapshots {
       }
       return new SnapshotReceiver(this, fileSystem, partFile, offered, genesis);
     } catch (IOException e) {
-      throw failed("write", partFile, e);
+      throw ChainException.ofDisk("write", partFile, e);
     }
   }
 
@@ -384,7 +378,7 @@ public final class Snapshots {
         }
       }
     } catch (IOException e) {
-      throw failed("delete old snapshots in", directory, e);
+      throw ChainException.ofDisk("delete old snapshots in", directory, e);
     }
   }
 
@@ -396,17 +390,5 @@ public final class Snapshots {
         fileSystem.delete(file);
       }
     }
-  }
-
-  static ChainException failed(String operation, Path file, IOException e) {
-    return new ChainException(
-        "can't "
-            + operation
-            + " "
-            + file
-            + ": "
-            + e.getMessage()
-            + "; look at the disk, then start the node again",
-        e);
   }
 }

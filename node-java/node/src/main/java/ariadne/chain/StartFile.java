@@ -42,7 +42,7 @@ record StartFile(
       }
     }
     if (newest == NONE && damaged > 0) {
-      throw new LostVotesException(directory.resolve(NAME) + ": its checksum is wrong", List.of());
+      throw LostVotesException.ofDamage(directory.resolve(NAME) + ": its checksum is wrong");
     }
     return newest;
   }

@@ -31,9 +31,6 @@ final class ChainBackupCommand extends ChainReadCommand {
               + " the new backup.")
   private Path path;
 
-  @Parameters(index = "1", arity = "0..1", paramLabel = "SOURCE", description = SOURCE)
-  private Path source;
-
   @Option(
       names = "--keep",
       paramLabel = "COUNT",
@@ -70,11 +67,6 @@ final class ChainBackupCommand extends ChainReadCommand {
   private boolean decidedOnly;
 
   private BackupDirectory directory;
-
-  @Override
-  Path source() {
-    return source;
-  }
 
   @Override
   boolean toleratesAlarms() {

@@ -66,14 +66,6 @@ public final class ChainCommand implements Subcommand {
 
   @Command(name = "head", description = "Print HEIGHT:HASH of the newest decided block.")
   static final class ChainHeadCommand extends ChainReadCommand {
-    @Parameters(index = "0", arity = "0..1", paramLabel = "SOURCE", description = SOURCE)
-    private Path source;
-
-    @Override
-    Path source() {
-      return source;
-    }
-
     @Override
     int run(ChainSource chain, ChainPrinter printer, LongConsumer progress)
         throws ChainException, IOException {
@@ -86,14 +78,6 @@ public final class ChainCommand implements Subcommand {
   static final class ChainShowCommand extends ChainReadCommand {
     @Parameters(index = "0", paramLabel = "HEIGHT", description = "The block's height, from 1.")
     private long height;
-
-    @Parameters(index = "1", arity = "0..1", paramLabel = "SOURCE", description = SOURCE)
-    private Path source;
-
-    @Override
-    Path source() {
-      return source;
-    }
 
     @Override
     long lastHeight() {
@@ -135,14 +119,6 @@ public final class ChainCommand implements Subcommand {
 
     @Option(names = "--allow-gaps", description = ALLOW_GAPS)
     private boolean allowGaps;
-
-    @Parameters(index = "1", arity = "0..1", paramLabel = "SOURCE", description = SOURCE)
-    private Path source;
-
-    @Override
-    Path source() {
-      return source;
-    }
 
     @Override
     int run(ChainSource chain, ChainPrinter printer, LongConsumer progress)
@@ -194,14 +170,6 @@ public final class ChainCommand implements Subcommand {
     @Option(names = "--decided-only", description = DECIDED_ONLY)
     private boolean decidedOnly;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "SOURCE", description = SOURCE)
-    private Path source;
-
-    @Override
-    Path source() {
-      return source;
-    }
-
     @Override
     boolean toleratesAlarms() {
       return true;
@@ -210,14 +178,14 @@ public final class ChainCommand implements Subcommand {
     @Override
     void checkArguments() {
       recovery.check();
-      if (recovery.salvage && source == null) {
+      if (recovery.salvage && source() == null) {
         throw new BadInput("--salvage needs a SOURCE: a data directory or an export");
       } else if (recovery.height != null && file.toFile().length() > 0) {
         throw new BadInput(
             file + " exists, and --height never shortens an export; name another file");
       } else if (includeUndecided && decidedOnly) {
         throw new BadInput("give either --include-undecided or --decided-only, not both");
-      } else if (includeUndecided && (source == null || Files.isRegularFile(source))) {
+      } else if (includeUndecided && (source() == null || Files.isRegularFile(source()))) {
         throw new BadInput("--include-undecided needs a data directory as SOURCE");
       } else if (includeUndecided && file.toFile().length() > 0) {
         throw new BadInput(
@@ -337,14 +305,6 @@ public final class ChainCommand implements Subcommand {
 
     @Option(names = "--allow-gaps", description = ALLOW_GAPS)
     private boolean allowGaps;
-
-    @Parameters(index = "0", arity = "0..1", paramLabel = "SOURCE", description = SOURCE)
-    private Path source;
-
-    @Override
-    Path source() {
-      return source;
-    }
 
     @Override
     boolean toleratesAlarms() {

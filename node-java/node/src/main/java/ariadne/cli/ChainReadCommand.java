@@ -18,11 +18,11 @@ import java.util.function.LongConsumer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** A command that reads the chain of a cluster, a data directory or an export. */
 abstract class ChainReadCommand implements Subcommand {
-  static final String SOURCE = "A data directory or an export. The default is the running cluster.";
   static final String DECIDED_ONLY =
       "Leave out a data directory's undecided blocks, whose writes may have been acknowledged.";
   static final String UNDECIDED_ADVICE =
@@ -40,8 +40,18 @@ abstract class ChainReadCommand implements Subcommand {
           "Without a quorum, read the nodes that respond. They may lack acknowledged writes.")
   private boolean allowStale;
 
+  // The index "+" puts this parameter after those of the subclass.
+  @Parameters(
+      index = "+",
+      arity = "0..1",
+      paramLabel = "SOURCE",
+      description = "A data directory or an export. The default is the running cluster.")
+  private Path source;
+
   /** Null for the running cluster. */
-  abstract Path source();
+  final Path source() {
+    return source;
+  }
 
   /** Throws {@link BadInput} for a wrong argument, before the source is opened. */
   void checkArguments() {}

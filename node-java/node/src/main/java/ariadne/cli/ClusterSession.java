@@ -61,8 +61,7 @@ final class ClusterSession implements Closeable {
             codec,
             cluster.tls(),
             secret == null ? null : PeerAuthentication.ofOperator(secret, codec));
-    List<Endpoint> endpoints = new ArrayList<>();
-    cluster.members().forEach((name, address) -> endpoints.add(Endpoint.parse(name, address)));
+    List<Endpoint> endpoints = new ArrayList<>(endpoints());
     Collections.rotate(endpoints, -((id - 1) % endpoints.size()));
     this.client =
         open(ClientSettings.standard(cluster.cluster(), endpoints).withName("client-" + id));
@@ -93,6 +92,10 @@ final class ClusterSession implements Closeable {
     return clientOf(endpoint(node), timeoutMillis, attemptMillis);
   }
 
+  private List<Endpoint> endpoints() {
+    return cluster.members().keySet().stream().map(this::endpoint).toList();
+  }
+
   private Endpoint endpoint(String node) {
     if (!cluster.members().containsKey(node)) {
       throw new BadInput(
@@ -110,10 +113,7 @@ final class ClusterSession implements Closeable {
   /** The chain of the current members, or without a quorum that of the cluster file's nodes. */
   ClusterChain chain(boolean toleratesAlarms, Consumer<String> warnings)
       throws ChainException, IOException {
-    List<Endpoint> nodes =
-        cluster.members().entrySet().stream()
-            .map(node -> Endpoint.parse(node.getKey(), node.getValue()))
-            .toList();
+    List<Endpoint> nodes = endpoints();
     // The height of a linearizable read covers every acknowledged write, whatever its key.
     var read = client.get(Bytes.of(new byte[] {0}));
     Outcome<ClientResponse.MemberList> members = AriadneClient.await(client.members());
@@ -167,10 +167,8 @@ final class ClusterSession implements Closeable {
    * does not respond, or a node with another id responds in its place.
    */
   Map<String, ClientResponse.StatusReport> memberStates(ClientResponse.MemberList members) {
-    List<Endpoint> known = new ArrayList<>();
-    cluster.members().forEach((name, address) -> known.add(Endpoint.parse(name, address)));
     Map<String, String> addresses = new LinkedHashMap<>();
-    MemberEndpoints.of(members, known)
+    MemberEndpoints.of(members, endpoints())
         .forEach((member, endpoint) -> addresses.put(member.name(), endpoint.address()));
     Map<String, ClientResponse.StatusReport> states =
         nodeStates(addresses, (node, client) -> HistoryReplication.freshStatus(client));

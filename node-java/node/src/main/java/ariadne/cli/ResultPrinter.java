@@ -92,22 +92,16 @@ record ResultPrinter(PrintStream out, PrintStream err, boolean json) {
           refused.reason() == Outcome.FailureReason.TOO_LARGE ? Main.BAD_INPUT : Main.NOT_DONE);
     }
     fields.put("done", null);
-    return printError(
-        fields,
-        "unknown, it may have happened: " + ((Outcome.Indeterminate<?>) outcome).why(),
-        Main.UNKNOWN);
+    return printError(fields, "unknown, it may have happened: " + outcome.why(), Main.UNKNOWN);
   }
 
   /** Prints why a read has no result. Returns the exit code. */
   int printFailedRead(Map<String, Object> fields, Outcome<?> outcome) {
-    if (outcome instanceof Outcome.Failed<?> refused) {
-      return printError(
-          fields,
-          "no answer: " + refused.why(),
-          refused.reason() == Outcome.FailureReason.TOO_LARGE ? Main.BAD_INPUT : Main.UNKNOWN);
-    }
+    boolean tooLarge =
+        outcome instanceof Outcome.Failed<?> refused
+            && refused.reason() == Outcome.FailureReason.TOO_LARGE;
     return printError(
-        fields, "no answer: " + ((Outcome.Indeterminate<?>) outcome).why(), Main.UNKNOWN);
+        fields, "no answer: " + outcome.why(), tooLarge ? Main.BAD_INPUT : Main.UNKNOWN);
   }
 
   /** Prints a JSON object of texts, numbers, lists and objects, in one line. */

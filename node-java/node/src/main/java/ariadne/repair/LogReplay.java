@@ -62,13 +62,8 @@ public final class LogReplay {
   public void apply(Store store, Block block) {
     int index = 0;
     for (byte[] transaction : block.transactions()) {
-      try {
-        onExecuted.accept(
-            store.apply(new Position(block.height(), index++), transactions.decode(transaction)));
-      } catch (WireException e) {
-        throw new IllegalStateException(
-            "a decided transaction can't be decoded: " + e.getMessage(), e);
-      }
+      Position position = new Position(block.height(), index++);
+      onExecuted.accept(store.apply(position, transactions.decodeChecked(transaction)));
     }
   }
 

@@ -157,7 +157,7 @@ final class ClientRequests {
             .map(kept -> withResults(kept, received))
             .or(() -> stateMachine.store.rejectionIfEnded(id));
     if (executed.isPresent()) {
-      respond(client, requestId, decode(received).command(), executed.get());
+      respond(client, requestId, transactions.decodeChecked(received).command(), executed.get());
       return;
     }
     if (!directory.isMember()) {
@@ -195,22 +195,14 @@ final class ClientRequests {
   }
 
   private ExecutedRequest withResults(ExecutedRequest kept, byte[] transaction) {
-    return stateMachine.store.withResults(kept, decode(transaction));
-  }
-
-  private Transaction decode(byte[] transaction) {
-    try {
-      return transactions.decode(transaction);
-    } catch (WireException e) {
-      throw new IllegalStateException("a transaction that was checked is invalid", e);
-    }
+    return stateMachine.store.withResults(kept, transactions.decodeChecked(transaction));
   }
 
   /** Whether all nodes know what this write does. Mostly without decoding it. */
   private boolean rulesAllow(byte[] transaction) {
     int rules = stateMachine.store.rules();
     return rules == ExecutionRules.NEWEST
-        || !(decode(transaction).command() instanceof Command.Transact transact)
+        || !(transactions.decodeChecked(transaction).command() instanceof Command.Transact transact)
         || transact.txn().rules() <= rules;
   }
 

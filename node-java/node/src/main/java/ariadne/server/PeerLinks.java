@@ -176,10 +176,6 @@ final class PeerLinks implements PeerConnections.PeerListener {
     connections.setMembers(directory.peerAddresses());
   }
 
-  boolean isMember(int node) {
-    return connections.isMember(node);
-  }
-
   /** Fails a link on purpose, or restores it. */
   void setLinkFailed(int peer, boolean fail) {
     if (fail) {

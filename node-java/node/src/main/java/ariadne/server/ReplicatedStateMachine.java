@@ -25,7 +25,6 @@ import ariadne.server.ProposalQueue.Proposal;
 import ariadne.settings.NodeLimits;
 import ariadne.transport.ThreadConfinement;
 import ariadne.wire.TransactionCodec;
-import ariadne.wire.WireException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -268,18 +267,9 @@ public final class ReplicatedStateMachine {
    */
   private boolean isStaleChange(Proposal proposal) {
     return TransactionCodec.isChange(proposal.transaction())
-        && decode(proposal.transaction()).command() instanceof Command.Reconfigure change
+        && transactions.decodeChecked(proposal.transaction()).command()
+            instanceof Command.Reconfigure change
         && change.next().epoch() != replica.voters().epoch() + 1;
-  }
-
-  /** Can't fail: transactions are checked before they are proposed. */
-  private Transaction decode(byte[] transaction) {
-    try {
-      return transactions.decode(transaction);
-    } catch (WireException e) {
-      throw new IllegalStateException(
-          "a decided transaction can't be decoded: " + e.getMessage(), e);
-    }
   }
 
   private void apply(Block block) {
@@ -304,7 +294,7 @@ public final class ReplicatedStateMachine {
     for (int i = 0; i < count; i++) {
       byte[] transaction = block.transactions().get(first + i);
       appliedBytes += transaction.length;
-      batch[i] = decode(transaction);
+      batch[i] = transactions.decodeChecked(transaction);
     }
     store.prefetch(batch);
     for (int i = 0; i < count; i++) {

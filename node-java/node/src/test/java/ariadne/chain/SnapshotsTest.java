@@ -82,14 +82,16 @@ class SnapshotsTest extends ChainTestBase {
       snapshot(store, 3);
       snapshot(store, 4);
     }
-    ChainVerification found =
-        ChainVerification.of(
-            directory,
-            body -> {
-              if (Arrays.equals(body.readAllBytes(), body(4))) {
-                throw new IOException("a part of 9 MiB");
-              }
-            });
+    ChainVerification found;
+    try (DirectoryReader reader = DirectoryReader.open(new LocalFileSystem(), directory)) {
+      found =
+          reader.verify(
+              body -> {
+                if (Arrays.equals(body.readAllBytes(), body(4))) {
+                  throw new IOException("a part of 9 MiB");
+                }
+              });
+    }
     assertThat(found.isIntact()).isFalse();
     assertThat(found.snapshots()).extracting(Snapshot::height).containsExactly(3L);
     assertThat(found.corruptRanges())
