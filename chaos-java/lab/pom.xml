@@ -56,6 +56,33 @@
         <dependency><groupId>io.kubernetes</groupId><artifactId>client-java-api</artifactId><version>27.0.1</version><scope>test</scope></dependency>
         <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>2.7</version><scope>test</scope></dependency>
       </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- The test of check.html uses one class of the checker's tests. A dependency on
+                     all of them would bring their JUnit settings, and run these tests in parallel. -->
+                <id>default-testCompile</id>
+                <configuration>
+                  <compileSourceRoots>
+                    <compileSourceRoot>${project.build.testSourceDirectory}</compileSourceRoot>
+                    <compileSourceRoot>${shared.tests}</compileSourceRoot>
+                    <compileSourceRoot>${project.basedir}/../checker/src/test/java</compileSourceRoot>
+                  </compileSourceRoots>
+                  <testIncludes>
+                    <include>ariadne/chaos/**</include>
+                    <include>ariadne/testing/**</include>
+                    <include>ariadne/checker/generate/TransactionGenerator.java</include>
+                  </testIncludes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

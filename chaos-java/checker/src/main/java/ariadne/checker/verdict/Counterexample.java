@@ -38,11 +38,6 @@ public record Counterexample(
     return new Counterexample(null, AnomalyKind.BAD_CHAINS, sentence, null, List.of());
   }
 
-  /** Something that is wrong with one key, without operations to draw. */
-  public static Counterexample ofKey(Object key, AnomalyKind kind, String sentence) {
-    return ofKey(key, kind, sentence, null, List.of());
-  }
-
   /** Something that is wrong with one key; {@code sentence} is a clause. */
   public static Counterexample ofKey(
       Object key, AnomalyKind kind, String sentence, Call culprit, List<Call> operations) {
