@@ -60,7 +60,8 @@ final class FaultEffectsFixture {
                     it.endNanos(),
                     "",
                     new FaultLook("F", "earth"),
-                    ""))
+                    "",
+                    it.nodes()))
         .toList();
   }
 }

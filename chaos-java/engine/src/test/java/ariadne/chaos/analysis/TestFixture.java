@@ -115,7 +115,8 @@ public final class TestFixture {
         to * SECOND,
         notReal,
         new FaultLook("F", "earth"),
-        "");
+        "",
+        stopped);
   }
 
   /** A run without operations, whose final reads begin at second 20. */

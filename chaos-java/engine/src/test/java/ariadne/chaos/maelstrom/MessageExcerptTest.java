@@ -27,8 +27,10 @@ class MessageExcerptTest {
     return new MessageExcerpt(journal, startNanos, Map.of("c7", 12L, "c9", 0L, "c8", 1L))
         .around(
             List.of(
-                new DrawnOperation(12, "n3", "broadcast 44", OperationOutcome.OK, 0, end, false),
-                new DrawnOperation(0, "n1", "read", OperationOutcome.OK, later, later, true)),
+                new DrawnOperation(
+                    12, "n3", "broadcast 44", OperationOutcome.OK, 0, end, false, false),
+                new DrawnOperation(
+                    0, "n1", "read", OperationOutcome.OK, later, later, true, false)),
             values);
   }
 

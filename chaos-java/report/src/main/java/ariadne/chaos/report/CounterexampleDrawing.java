@@ -68,18 +68,6 @@ public record CounterexampleDrawing(
       long returnNanos,
       boolean wrong,
       boolean isFinalRead) {
-    /** An operation of the workload. */
-    public DrawnOperation(
-        long process,
-        String node,
-        String text,
-        OperationOutcome outcome,
-        long invokeNanos,
-        long returnNanos,
-        boolean wrong) {
-      this(process, node, text, outcome, invokeNanos, returnNanos, wrong, false);
-    }
-
     public DrawnOperation {
       Objects.requireNonNull(node);
       Objects.requireNonNull(text);

@@ -28,32 +28,6 @@ public record FaultRecord(
     FaultLook look,
     String measured,
     List<String> lanes) {
-  /** A fault that is drawn on the nodes that it stopped. */
-  public FaultRecord(
-      String kind,
-      String shape,
-      String target,
-      List<String> nodes,
-      String mechanism,
-      long startNanos,
-      long endNanos,
-      String notReal,
-      FaultLook look,
-      String measured) {
-    this(
-        kind,
-        shape,
-        target,
-        nodes,
-        mechanism,
-        startNanos,
-        endNanos,
-        notReal,
-        look,
-        measured,
-        nodes);
-  }
-
   /** The measured effect, or why there was none. An event that merely overlapped is no effect. */
   String effect() {
     return notReal.isEmpty() ? measured : notReal;

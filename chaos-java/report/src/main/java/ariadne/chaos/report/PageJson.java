@@ -1,5 +1,6 @@
 package ariadne.chaos.report;
 
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Map;
 
@@ -27,8 +28,8 @@ final class PageJson {
       case null -> out.append("null");
       case Map<?, ?> map -> object(map);
       case Iterable<?> list -> array(list);
-      case int[] numbers -> numbers(numbers);
-      case long[] numbers -> numbers(numbers);
+      case int[] numbers -> out.append(Arrays.toString(numbers).replace(" ", ""));
+      case long[] numbers -> out.append(Arrays.toString(numbers).replace(" ", ""));
       case double[] numbers -> numbers(numbers);
       case Double d -> number(d);
       case Number n -> out.append(n);
@@ -56,22 +57,6 @@ final class PageJson {
     while (elements.hasNext()) {
       value(elements.next());
       out.append(elements.hasNext() ? "," : "");
-    }
-    out.append(']');
-  }
-
-  private void numbers(int[] numbers) {
-    out.append('[');
-    for (int i = 0; i < numbers.length; i++) {
-      out.append(i > 0 ? "," : "").append(numbers[i]);
-    }
-    out.append(']');
-  }
-
-  private void numbers(long[] numbers) {
-    out.append('[');
-    for (int i = 0; i < numbers.length; i++) {
-      out.append(i > 0 ? "," : "").append(numbers[i]);
     }
     out.append(']');
   }

@@ -43,34 +43,6 @@ public record ReportData(
     phases = List.copyOf(phases);
   }
 
-  /** A page whose charts mark only the end of the workload. */
-  public ReportData(
-      TestTitle title,
-      TestRecord test,
-      ReportVerdict verdict,
-      Optional<CounterexampleDrawing> counterexample,
-      TestFacts facts,
-      List<OperationSpan> operations,
-      boolean chainsAgree,
-      List<String> findings,
-      List<String> commands,
-      List<FileLink> files,
-      NodeFacts nodes) {
-    this(
-        title,
-        test,
-        verdict,
-        counterexample,
-        facts,
-        operations,
-        chainsAgree,
-        findings,
-        commands,
-        files,
-        nodes,
-        List.of(PhaseMark.workloadEnd(test.workedNanos())));
-  }
-
   /** End of the time axis: the time limit, or later if anything happened later. */
   long endNanos() {
     long end = test.workedNanos();

@@ -28,15 +28,11 @@ public final class ReportPage {
   private ReportPage() {}
 
   /**
-   * Writes the page of a test. A failure leaves no incomplete file.
+   * Writes the page of a test, and its incident timeline as text beside it. A failure leaves no
+   * incomplete file.
    *
    * @throws IOException if it cannot be written, or d3 is not on the class path
    */
-  public static void write(Path file, ReportData page) throws IOException {
-    PageTemplate.write(file, of(page));
-  }
-
-  /** Writes the page with an incident timeline, and that timeline as text beside it. */
   public static void write(Path file, ReportData page, IncidentTimeline timeline)
       throws IOException {
     PageTemplate.write(file.resolveSibling(IncidentTimeline.TEXT_FILE), TimelineText.of(timeline));

@@ -61,10 +61,10 @@ final class CounterexampleDrawingTest {
   }
 
   private static DrawnOperation operation(long invoke, long back) {
-    return new DrawnOperation(1, "n1", "read 5", OperationOutcome.OK, invoke, back, false);
+    return new DrawnOperation(1, "n1", "read 5", OperationOutcome.OK, invoke, back, false, false);
   }
 
   private static DrawnOperation wrong(long invoke, long back) {
-    return new DrawnOperation(1, "n1", "read 5", OperationOutcome.OK, invoke, back, true);
+    return new DrawnOperation(1, "n1", "read 5", OperationOutcome.OK, invoke, back, true, false);
   }
 }

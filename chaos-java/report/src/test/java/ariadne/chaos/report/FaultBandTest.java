@@ -10,7 +10,17 @@ final class FaultBandTest {
   void labelsHaveTheLetterOfTheKindAndANumber() {
     FaultRecord pause =
         new FaultRecord(
-            "pause", "", "n1", List.of(), "", 30, 40, "", new FaultLook("Z", "pink"), "");
+            "pause",
+            "",
+            "n1",
+            List.of(),
+            "",
+            30,
+            40,
+            "",
+            new FaultLook("Z", "pink"),
+            "",
+            List.of());
     List<FaultBand> bands = FaultBand.of(List.of(pause, fault("smoke", 10, 20)), 100);
     assertThat(bands).extracting(FaultBand::label).containsExactly("S1", "Z2");
     assertThat(bands).extracting(FaultBand::colour).containsExactly("earth", "pink");
@@ -24,6 +34,16 @@ final class FaultBandTest {
 
   private static FaultRecord fault(String kind, long start, long end) {
     return new FaultRecord(
-        kind, "", "n1", List.of(), "SIGKILL", start, end, "", SampleReports.look(kind), "");
+        kind,
+        "",
+        "n1",
+        List.of(),
+        "SIGKILL",
+        start,
+        end,
+        "",
+        SampleReports.look(kind),
+        "",
+        List.of());
   }
 }

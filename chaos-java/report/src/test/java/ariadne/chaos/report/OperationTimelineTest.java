@@ -36,7 +36,7 @@ final class OperationTimelineTest {
     operations.set(
         0,
         new CounterexampleDrawing.DrawnOperation(
-            3, "n3", "write 5", OperationOutcome.OK, 1, 2, false));
+            3, "n3", "write 5", OperationOutcome.OK, 1, 2, false, false));
     ReportData invalid =
         SampleReports.with(
             sample,
@@ -117,7 +117,8 @@ final class OperationTimelineTest {
               i * 300_000_000L + 100_000_000,
               "",
               SampleReports.look("kill"),
-              ""));
+              "",
+              List.of("n1")));
     }
     List<OperationTimeline> timelines =
         OperationTimeline.of(run, FaultBand.of(many, run.endNanos()), run.endNanos());

@@ -90,15 +90,17 @@ final class ReportPageBrowserTest {
         .isEqualTo(2 + 3 + 2);
   }
 
+  private static FaultRecord clockFault(String node, long endNanos, String notReal) {
+    List<String> nodes = List.of(node);
+    FaultLook look = SampleReports.look("clock");
+    return new FaultRecord("clock", "", node, nodes, "", 0, endNanos, notReal, look, "", nodes);
+  }
+
   @Test
   void phasesLeadersAndIneffectiveFaultsAreDrawn() throws Exception {
     ReportData empty = ReportPageTest.empty();
-    FaultLook look = SampleReports.look("clock");
     List<FaultRecord> faults =
-        List.of(
-            new FaultRecord("clock", "", "n1", List.of("n1"), "", 0, 100_000_000, "", look, ""),
-            new FaultRecord(
-                "clock", "", "n2", List.of("n2"), "", 0, 200_000_000, "undone", look, ""));
+        List.of(clockFault("n1", 100_000_000, ""), clockFault("n2", 200_000_000, "undone"));
     TestRecord test = empty.test();
     ReportData page =
         new ReportData(

@@ -100,7 +100,7 @@ final class ReportPageTest {
                     HOSTILE,
                     List.of(
                         new CounterexampleDrawing.DrawnOperation(
-                            1, HOSTILE, HOSTILE, OperationOutcome.OK, 1, 2, true)),
+                            1, HOSTILE, HOSTILE, OperationOutcome.OK, 1, 2, true, false)),
                     List.of(),
                     1,
                     List.of(new ElectedLeader(HOSTILE, 0)),
@@ -120,7 +120,8 @@ final class ReportPageTest {
                     new NodeFacts.ProcessRow(
                         HOSTILE, 0, Optional.of(1L), Optional.of(2L), HOSTILE)),
                 List.of(
-                    new NodeFacts.Downtime(HOSTILE, 1, 2, HOSTILE, SampleReports.look(HOSTILE)))));
+                    new NodeFacts.Downtime(HOSTILE, 1, 2, HOSTILE, SampleReports.look(HOSTILE)))),
+            List.of(PhaseMark.workloadEnd(60_000_000_000L)));
     String page = ReportPage.of(run);
     assertThat(page).doesNotContain("<script>alert");
     assertThat(scripts(page)).isEqualTo(scripts(ReportPage.of(sample)));
@@ -168,11 +169,12 @@ final class ReportPageTest {
   @Test
   void writingReplacesTheOldPageAndLeavesNoDraft(@TempDir Path directory) throws Exception {
     Path file = directory.resolve("store/register/index.html");
-    ReportPage.write(file, empty());
-    ReportPage.write(file, SampleReports.run(VerdictKind.VALID));
+    ReportPage.write(file, empty(), IncidentTimeline.NONE);
+    ReportPage.write(file, SampleReports.run(VerdictKind.VALID), IncidentTimeline.NONE);
     assertThat(file).content().contains("<h1>Linearizable</h1>").endsWith("</html>\n");
     try (var files = Files.list(file.getParent())) {
-      assertThat(files).containsExactly(file);
+      assertThat(files)
+          .containsExactlyInAnyOrder(file, file.resolveSibling(IncidentTimeline.TEXT_FILE));
     }
   }
 
@@ -207,7 +209,8 @@ final class ReportPageTest {
         List.of(),
         List.of(),
         List.of(files),
-        NodeFacts.NONE);
+        NodeFacts.NONE,
+        List.of(PhaseMark.workloadEnd(1_000_000_000)));
   }
 
   static ReportData with(ReportData run, TestTitle title, List<OperationSpan> operations) {
@@ -222,7 +225,8 @@ final class ReportPageTest {
         run.findings(),
         run.commands(),
         run.files(),
-        run.nodes());
+        run.nodes(),
+        run.phases());
   }
 
   private static FindingCard hostileCard() {
@@ -242,7 +246,8 @@ final class ReportPageTest {
         2,
         "",
         SampleReports.look(HOSTILE),
-        HOSTILE);
+        HOSTILE,
+        List.of(HOSTILE));
   }
 
   private static ReportVerdict hostileVerdict() {

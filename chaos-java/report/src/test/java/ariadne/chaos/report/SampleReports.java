@@ -41,10 +41,10 @@ final class SampleReports {
     Path directory = Path.of(arguments[0]);
     for (VerdictKind kind : VerdictKind.values()) {
       Path file = directory.resolve(kind.name().toLowerCase(Locale.ROOT) + ".html");
-      ReportPage.write(file, run(kind));
+      PageTemplate.write(file, ReportPage.of(run(kind)));
       System.out.println(file);
     }
-    ReportPage.write(directory.resolve("cycle.html"), runWithCycle());
+    PageTemplate.write(directory.resolve("cycle.html"), ReportPage.of(runWithCycle()));
   }
 
   /** The counterexample is three transactions that depend on each other in a cycle. */
@@ -82,7 +82,8 @@ final class SampleReports {
         List.of(),
         run.commands(),
         run.files(),
-        run.nodes());
+        run.nodes(),
+        run.phases());
   }
 
   static ReportData run(VerdictKind kind) {
@@ -144,7 +145,8 @@ final class SampleReports {
             new FileLink("n4/node.log", ""),
             new FileLink("n5/node.log", "")),
         new NodeFacts(
-            List.of(), List.of(), FAULTS.stream().flatMap(SampleReports::downtimes).toList()));
+            List.of(), List.of(), FAULTS.stream().flatMap(SampleReports::downtimes).toList()),
+        List.of(PhaseMark.workloadEnd(60 * SECOND)));
   }
 
   private static ReportVerdict verdict(VerdictKind kind, int size) {
@@ -217,11 +219,11 @@ final class SampleReports {
         "7",
         List.of(
             new CounterexampleDrawing.DrawnOperation(
-                3, "n3", "write 5", OperationOutcome.OK, t, t + 30 * ms, false),
+                3, "n3", "write 5", OperationOutcome.OK, t, t + 30 * ms, false, false),
             new CounterexampleDrawing.DrawnOperation(
-                28, "n2", "write 8", OperationOutcome.OK, t + 38 * ms, t + 66 * ms, false),
+                28, "n2", "write 8", OperationOutcome.OK, t + 38 * ms, t + 66 * ms, false, false),
             new CounterexampleDrawing.DrawnOperation(
-                1, "n4", "read 5", OperationOutcome.OK, t + 104 * ms, t + 126 * ms, true)),
+                1, "n4", "read 5", OperationOutcome.OK, t + 104 * ms, t + 126 * ms, true, false)),
         List.of(),
         size);
   }
@@ -248,9 +250,17 @@ final class SampleReports {
                 OperationOutcome.OK,
                 t,
                 t + 30 * ms,
+                false,
                 false),
             new CounterexampleDrawing.DrawnOperation(
-                28, "n2", "append 8 to key 41", OperationOutcome.OK, t + 2 * ms, t + 9 * ms, false),
+                28,
+                "n2",
+                "append 8 to key 41",
+                OperationOutcome.OK,
+                t + 2 * ms,
+                t + 9 * ms,
+                false,
+                false),
             new CounterexampleDrawing.DrawnOperation(
                 1,
                 "n2",
@@ -258,6 +268,7 @@ final class SampleReports {
                 OperationOutcome.OK,
                 t + 11 * ms,
                 t + 16 * ms,
+                false,
                 false)),
         List.of(
             new CounterexampleDrawing.Arrow(0, 1, reasons.get(0)),
@@ -275,7 +286,17 @@ final class SampleReports {
       double to,
       String... down) {
     return new FaultRecord(
-        kind, shape, target, List.of(down), mechanism, at(from), at(to), "", look(kind), "");
+        kind,
+        shape,
+        target,
+        List.of(down),
+        mechanism,
+        at(from),
+        at(to),
+        "",
+        look(kind),
+        "",
+        List.of(down));
   }
 
   private static long at(double seconds) {
