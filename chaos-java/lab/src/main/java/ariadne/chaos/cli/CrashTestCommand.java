@@ -198,12 +198,7 @@ public final class CrashTestCommand implements Subcommand {
           "Only recover from a copy of the state of this finding. Exits with 1 if that fails.")
   private Path replay;
 
-  @Option(
-      names = "--store",
-      paramLabel = "DIR",
-      defaultValue = "store",
-      description = "Directory for the results (default: ${DEFAULT-VALUE}).")
-  private Path store;
+  @Mixin private StoreOption store = new StoreOption();
 
   @Option(
       names = "--junit-xml",
@@ -240,7 +235,7 @@ public final class CrashTestCommand implements Subcommand {
     if (!target.isEmpty()) {
       command.targetOptions.setTarget(Path.of(target));
     }
-    command.store = command.isGiven("--store") ? command.store : store;
+    command.store.directory = command.isGiven("--store") ? command.store.directory : store;
     command.seconds = command.isGiven("--time-limit") ? command.seconds : seconds;
     command.hasCallersLimit = true;
     command.minCoverage = command.isGiven("--min-coverage") ? command.minCoverage : minCoverage;
@@ -269,7 +264,9 @@ public final class CrashTestCommand implements Subcommand {
     checkOptions();
     if (merge != null) {
       return reported(
-          report, "merged", output -> CrashTestFolder.merge(merge, store, minCoverage, output));
+          report,
+          "merged",
+          output -> CrashTestFolder.merge(merge, store.directory, minCoverage, output));
     }
     CrashTestSpec test = resolve();
     if (worker == null) {
@@ -382,7 +379,7 @@ public final class CrashTestCommand implements Subcommand {
         startTimeout,
         MachinePart.parse(part),
         minCoverage,
-        store,
+        store.directory,
         OptionWords.of(spec, CrashTestSpec.OWN_OPTIONS));
   }
 
@@ -402,7 +399,7 @@ public final class CrashTestCommand implements Subcommand {
         output -> {
           warnings.forEach(it -> output.keep(NoteKind.WARNING.note(it)));
           return new CrashTestRun(plan, scope, test::workerCommand, usesImage, output)
-              .run(store, Optional.ofNullable(workers), Optional.ofNullable(resume));
+              .run(store.directory, Optional.ofNullable(workers), Optional.ofNullable(resume));
         });
   }
 

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -34,12 +35,7 @@ public final class KnownBugsCommand implements Subcommand {
   @Option(names = "--list", description = "List the tests without running them.")
   private boolean list;
 
-  @Option(
-      names = "--store",
-      paramLabel = "DIR",
-      defaultValue = "store",
-      description = "Directory for the results (default: ${DEFAULT-VALUE}).")
-  private Path store;
+  @Mixin private StoreOption store = new StoreOption();
 
   @Parameters(
       paramLabel = "NAME",
@@ -101,8 +97,8 @@ public final class KnownBugsCommand implements Subcommand {
       if (tries == runs.size()) {
         TestProcess.TestResult ended =
             bug.isCrashTest()
-                ? TestProcess.runCrashTest(bug.crashTest(store))
-                : TestProcess.run(bug.test(store));
+                ? TestProcess.runCrashTest(bug.crashTest(store.directory))
+                : TestProcess.run(bug.test(store.directory));
         seconds += ended.seconds();
         runs.add(RunResult.read(ended.directory()));
       }

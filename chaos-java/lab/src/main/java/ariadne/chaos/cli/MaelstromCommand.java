@@ -193,12 +193,7 @@ public final class MaelstromCommand implements Subcommand {
       description = "Inject the faults of a schedule file instead of --nemesis.")
   private Path schedule;
 
-  @Option(
-      names = "--store",
-      paramLabel = "DIR",
-      defaultValue = "store",
-      description = "Directory for the results (default: ${DEFAULT-VALUE}).")
-  private Path store;
+  @Mixin private StoreOption store = new StoreOption();
 
   @Option(
       names = {"--log-stderr", "--log-net-send", "--log-net-recv"},
@@ -257,7 +252,7 @@ public final class MaelstromCommand implements Subcommand {
             .nodes(nodes)
             .seconds(seconds)
             .seed(seed);
-    test.workload(MaelstromWorkload.of(workload).workload()).store(store);
+    test.workload(MaelstromWorkload.of(workload).workload()).store(store.directory);
     test.maelstrom.set(Path.of(program), beginsWithZero() ? 0 : 1, latency, distribution, topology);
     test.target.setArguments(arguments);
     Optional.ofNullable(faultSeconds).ifPresent(test.faultOptions::setSeconds);

@@ -54,12 +54,7 @@ public final class ReplayCommand implements Subcommand {
       description = "Write the regression file, if it has been seen to fail.")
   private Path save;
 
-  @Option(
-      names = "--store",
-      paramLabel = "DIR",
-      defaultValue = "store",
-      description = "Directory for the results (default: ${DEFAULT-VALUE}).")
-  private Path store;
+  @Mixin private StoreOption store = new StoreOption();
 
   @Option(
       names = "--junit-xml",
@@ -84,7 +79,7 @@ public final class ReplayCommand implements Subcommand {
     require(times == null || times >= 1, "--times " + times + ": at least 1");
     require(save == null || !Files.isDirectory(save), "--save " + save + " is a directory");
     boolean hasPath = !words.isEmpty() && !words.getFirst().startsWith("-");
-    Path named = hasPath ? Path.of(words.getFirst()) : store.resolve("latest");
+    Path named = hasPath ? Path.of(words.getFirst()) : store.directory.resolve("latest");
     List<String> given = words.subList(hasPath ? 1 : 0, words.size());
     require(
         given.isEmpty() || given.getFirst().startsWith("--"),
@@ -98,14 +93,14 @@ public final class ReplayCommand implements Subcommand {
     long startNanos = System.nanoTime();
     ReplaySeries series =
         new ReplaySeries(file, times == null ? OptionalInt.empty() : OptionalInt.of(times));
-    series.run(new ReplayProcess(store), StopGoal.ANY, () -> true);
+    series.run(new ReplayProcess(store.directory), StopGoal.ANY, () -> true);
 
     boolean isSaved = save != null && series.measured().rate().isMeasured();
     String again =
         Launcher.named("./ariadne replay ")
             + ShellQuotes.quote((isSaved ? save : source).toString())
             + (isSaved ? "" : ShellQuotes.words(given))
-            + ShellQuotes.words(TestSpec.storeArguments(store));
+            + ShellQuotes.words(TestSpec.storeArguments(store.directory));
     RunResult result = new ReplaySummary(series).result(save(series.measured()), again);
     // A rate under other options says nothing about the stored test.
     RegressionFile kept = given.isEmpty() ? series.measured() : stored;

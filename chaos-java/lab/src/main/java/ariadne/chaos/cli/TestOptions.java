@@ -230,12 +230,7 @@ public final class TestOptions {
               + " names.")
   private String mutant;
 
-  @Option(
-      names = "--store",
-      paramLabel = "DIR",
-      defaultValue = "store",
-      description = "Directory for the results (default: ${DEFAULT-VALUE}).")
-  private Path store;
+  @Mixin private StoreOption store = new StoreOption();
 
   @Option(
       names = "--start-seconds",
@@ -433,7 +428,7 @@ public final class TestOptions {
   }
 
   public TestOptions store(Path value) {
-    return set("--store", () -> store = value);
+    return set("--store", () -> store.directory = value);
   }
 
   private TestOptions set(String option, Runnable assignment) {
@@ -541,7 +536,7 @@ public final class TestOptions {
         hosts,
         tested,
         OptionWords.of(spec, NOT_OF_TARGET),
-        store,
+        store.directory,
         level.name() == null ? declaredLevel(tested.folder(), paced) : levelOfAll(paced),
         startSeconds,
         rounds,
