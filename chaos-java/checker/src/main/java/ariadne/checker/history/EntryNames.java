@@ -11,6 +11,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** What people call the attributes of an entry, and the columns of a table. */
 final class EntryNames {
@@ -75,6 +77,9 @@ final class EntryNames {
 
   private record Attribute(String column, Keyword role, Precedence precedence, long unit) {}
 
+  /** By its letters alone, {@code begin_s} would end in {@code ns}. */
+  private static final Pattern IN_SECONDS = Pattern.compile("(.*)[-_ (](?:[sS]|secs?|seconds)\\)?");
+
   private record LogCell(Attribute attribute, Object value) {}
 
   /** To find out about a name takes longer than to read an entry. */
@@ -97,8 +102,10 @@ final class EntryNames {
   }
 
   private static Keyword usual(String name) {
+    Matcher inSeconds = IN_SECONDS.matcher(name);
+    Keyword time = inSeconds.matches() ? usual(inSeconds.group(1)) : null;
     String letters = letters(name);
-    Keyword known = KNOWN.get(letters);
+    Keyword known = time != null && TIMES.contains(time) ? time : KNOWN.get(letters);
     for (int i = 0; known == null && i < ENDINGS.size(); i++) {
       if (letters.endsWith(ENDINGS.get(i))) {
         letters = letters.substring(0, letters.length() - ENDINGS.get(i).length());
@@ -112,6 +119,9 @@ final class EntryNames {
 
   /** Returns the nanoseconds of the unit at the end of a name such as latency_ms; 0 without one. */
   private static long unit(String name) {
+    if (IN_SECONDS.matcher(name).matches()) {
+      return 1_000_000_000;
+    }
     String letters = letters(name);
     return letters.matches(".*(ns|nanos|nanoseconds)")
         ? 1

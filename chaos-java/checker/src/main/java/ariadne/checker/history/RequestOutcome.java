@@ -30,10 +30,11 @@ enum RequestOutcome {
   /** How loggers print the absence of an error, in lower case and without punctuation. */
   private static final Pattern NO_ERROR =
       Pattern.compile(
-          "0*|false|no?|nil|snil|null|undefined|nan?|empty|(no|without)(err|errors?|exception)"
+          "0+|false|no?|nil|snil|null|undefined|nan?|empty|(no|without)(err|errors?|exception)"
               + "|(0|20[014]|err|error|[sz])?(ok|okay|none|success|successful|succeeded)"
               + "|20[014]|done|committed");
 
+  private static final Pattern PLACEHOLDER = Pattern.compile("[-\u2013\u2014.\"'\\[\\] ]*");
   private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\d?]");
 
   /**
@@ -81,7 +82,8 @@ enum RequestOutcome {
       return false;
     }
     String word = PUNCTUATION.matcher(text(error).toLowerCase(Locale.ROOT)).replaceAll("");
-    return !NO_ERROR.matcher(word).matches();
+    // An exception in JSON is often {}.
+    return !(word.isEmpty() ? PLACEHOLDER.matcher(text(error)) : NO_ERROR.matcher(word)).matches();
   }
 
   /** Whether a read has a value, other than one that loggers leave in a request that failed. */

@@ -87,7 +87,8 @@ class FalsePassesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"true", "not ok", "timeout", "-1", "503", "no leader"})
+  @ValueSource(
+      strings = {"true", "not ok", "timeout", "-1", "503", "no leader", "{}", "!", "\u2717"})
   void otherTextsAreErrors(String error) {
     assertThat(CheckedFile.of(WITH_ERROR.formatted(error, "")).text()).contains("2 indeterminate");
   }
@@ -142,6 +143,22 @@ class FalsePassesTest {
   void timesAreComparedInOneUnit(String names, String write, String read, String answer) {
     String log = "op,value,%s\nput,1,%s\nget,,%s".formatted(names, write, read);
     assertThat(CheckedFile.of(log).refusal()).matches("(.* )?\\Q" + answer + "\\E.*");
+  }
+
+  @Test
+  void anEmptyObjectInJsonIsAnError() {
+    String log = "{\"op\":\"put\", \"value\":1, \"start\":1, \"end\":2, \"error\":%s}";
+    assertThat(CheckedFile.of(log.formatted("{}")).text()).contains("1 indeterminate");
+    assertThat(CheckedFile.of(log.formatted("[]")).text()).doesNotContain("1 indeterminate");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"start_s,finish_s", "begin_s,return_s", "start_ms,stop_s"})
+  void anyNameMayEndInSeconds(String names) {
+    String log =
+        "op,value,%s\nput,1,1.5,2.5\nget,,%s"
+            .formatted(names, names.contains("ms") ? "3500,4.5" : "3.5,4.5");
+    assertThat(verdict(log)).isEqualTo("invalid");
   }
 
   @Test
