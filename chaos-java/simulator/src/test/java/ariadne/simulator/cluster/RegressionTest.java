@@ -45,6 +45,7 @@ class RegressionTest {
             "applied-from-memory-lost-on-disk",
             "decided-while-a-damaged-node-asks",
             "deletes-behind-a-slow-turn",
+            "kill-that-waits-for-a-force",
             "late-start-disturbs-the-rest",
             "log-repair-on-a-slow-disk",
             "members-change-after-the-majority-was-chosen",

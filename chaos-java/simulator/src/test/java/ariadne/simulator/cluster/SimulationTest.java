@@ -131,12 +131,6 @@ class SimulationTest {
     assertThat(repaired).isGreaterThan(20);
   }
 
-  /** The only member died with the first write of the calm end, and nobody waited for it. */
-  @Test
-  void aKillThatWaitsForAForceEndsWithTheFaults() {
-    assertThat(Simulation.run(7_002_760).violation()).isNull();
-  }
-
   @Tag("slow")
   @Test
   void seedReplays() {
