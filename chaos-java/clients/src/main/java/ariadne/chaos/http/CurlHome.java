@@ -19,31 +19,39 @@ record CurlHome(Path folder) implements AutoCloseable {
   private static final String HEADERS = "headers";
   private static final Pattern STATUS_LINE = Pattern.compile("(?m)^HTTP/[\\d.]+ (\\d{3})\\b");
 
+  /** The options of curl that take no argument, and so may precede another in one word. */
+  private static final String FLAGS = "\\bcurl\\s.*(?<=\\s)-[0-46#aBfgGiIjJklLnNOpqRsSvZ]*";
+
   /** A curl that ignores this configuration, or that does not get the lab's environment. */
   private static final Pattern UNOBSERVED =
       Pattern.compile(
-          "\\bcurl\\s+(-q|--disable\\s)|\\bcurl\\s.*(?<=\\s)(-[sSfLkivgN]*D|--dump-header)"
+          FLAGS
+              + "(D|-dump-header)|\\bcurl\\s+(-q|--disable\\s)"
               + "|\\b(ssh|sudo|env -i|docker|docker-compose|podman|kubectl)\\s.*\\bcurl\\s");
 
-  private static final Pattern FAILS =
-      Pattern.compile("\\bcurl\\s.*(?<=\\s)(-[sSLkivgNq]*f|--fail(-with-body)?(?![\\w-]))");
+  private static final Pattern FAILS = Pattern.compile(FLAGS + "(f|-fail(-with-body)?(?![\\w-]))");
+  private static final Pattern QUOTED = Pattern.compile("'[^']*'|\"(?:[^\"\\\\]|\\\\.)*+\"");
 
-  /** The end of a pipeline. The {@code &} of a URL has no space beside it. */
-  private static final Pattern SEPARATOR = Pattern.compile("[;\\n]|&&|\\|\\||\\s&\\s");
+  /** The place after a simple command. */
+  private static final Pattern COMMAND_END = Pattern.compile("(?=[;\\n|]|&&|\\s&\\s)");
 
   /** Refuses a command whose HTTP errors would reach neither this record nor its exit code. */
   static void requireVisibleErrors(String command) {
-    for (String pipeline : SEPARATOR.split(command.replace("\\\n", " "))) {
-      String[] stages = pipeline.split("\\|");
-      for (int i = 0; i < stages.length; i++) {
-        boolean setsExitCode = i == stages.length - 1 || command.contains("pipefail");
-        BadInput.require(
-            !UNOBSERVED.matcher(stages[i]).find()
-                || (setsExitCode && FAILS.matcher(stages[i]).find()),
-            ("\"%s\": the lab can't see the HTTP status of this curl; add -fsS to it,"
-                    + " and put no | after it")
-                .formatted(command));
-      }
+    String rest =
+        QUOTED
+            .matcher(command.replace("\\\n", " "))
+            .replaceAll(it -> it.group().contains("curl ") ? "$0" : "''")
+            .replaceFirst("[;\\s]+$", "");
+    String keepsExitCode = command.contains("pipefail") ? "([^;\\n|]|\\|(?!\\|))*+" : "[^;\\n|]*";
+    for (String simple : COMMAND_END.split(rest)) {
+      rest = rest.substring(simple.length());
+      BadInput.require(
+          !UNOBSERVED.matcher(simple).find()
+              || (FAILS.matcher(simple).find() && rest.matches(keepsExitCode)),
+          "\""
+              + command
+              + "\": the lab can't see the HTTP status of this curl; add -fsS to it, and put no |"
+              + " or ; after it");
     }
   }
 

@@ -76,22 +76,33 @@ class CurlCommandTest {
         "curl -s 'db?a&b' -D -",
         "docker exec db curl -s",
         "docker compose -f c.yml exec db curl -s",
-        "docker run image curl -s"
+        "docker run image curl -s",
+        "curl -GsD -",
+        "sudo curl -H 'a: b; c|d'"
       })
   void aCurlWhoseStatusIsUnknownMustFailByItself(String command) {
     assertThatThrownBy(() -> CommandTemplate.parse(command + " db/{key}", dir))
         .hasMessageContaining("add -fsS to it");
     assertThat(CommandTemplate.parse(command + " -fsS db/{key}", dir).has("key")).isTrue();
-    for (String hidden : List.of(" db/{key} | cut -f 1", " -fsS db/{key} | jq .v")) {
+    for (String hidden :
+        List.of(
+            " db/{key} | cut -f 1",
+            " -fsS db/{key} | jq .v",
+            " -f db/{key}; echo",
+            " -f db/{key} || true")) {
       assertThatThrownBy(() -> CommandTemplate.parse(command + hidden, dir))
-          .hasMessageContaining("no | after it");
+          .hasMessageContaining("no | or ; after it");
     }
   }
 
   @Test
-  void aCurlWhoseStatusIsRecordedNeedsNoOption() {
+  void aCurlWhoseErrorsShowIsAccepted() {
     for (String command :
-        List.of("curl -s -XDELETE db/{key}", "sudo true; curl -s db/{key} | cat")) {
+        List.of(
+            "curl -s -XDELETE db/{key}",
+            "sudo true; curl -s db/{key} | cat",
+            "ssh h 'curl -Gsf db/{key}' && echo;",
+            "bash -o pipefail -c 'sudo curl --fail db/{key} | jq .v'")) {
       assertThat(CommandTemplate.parse(command, dir).has("key")).as(command).isTrue();
     }
   }
