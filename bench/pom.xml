@@ -18,7 +18,7 @@
     <dependency><groupId>ariadne</groupId><artifactId>ariadne-node</artifactId></dependency>
     <dependency><groupId>ariadne</groupId><artifactId>ariadne-databases</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <dependency><groupId>ariadne</groupId><artifactId>ariadne-json</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId></dependency>
     <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId></dependency>

@@ -70,13 +70,13 @@ class MediansTest {
                 "ariadne"));
     assertThat(json)
         .contains(
-            "\"peer\" : \"ariadne\"",
-            "\"load\" : 64",
-            "\"ops_per_s\" : 1235",
-            "\"p50_us\" : 7.0",
-            "\"ratio\" : 1.0",
-            "\"ops_per_s\" : null",
-            "\"p50_us\" : 5000.0");
+            "\"peer\":\"ariadne\"",
+            "\"load\":64",
+            "\"ops_per_s\":1235",
+            "\"p50_us\":7.0",
+            "\"ratio\":1.0",
+            "\"ops_per_s\":null",
+            "\"p50_us\":5000.0");
     assertThat(json).doesNotContain("NaN");
   }
 

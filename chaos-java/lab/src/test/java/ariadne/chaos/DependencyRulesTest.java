@@ -87,7 +87,7 @@ final class DependencyRulesTest {
           entry("ssh", uses("evidence lab logs network process", FAULTS, "com.jcraft.jsch..", LOG)),
           entry("nemesis", uses("lab logs", FAULTS, LOG)),
           entry("api", uses("tested")),
-          entry("workload", uses("json tested", CHECKER, JSON, LOG)),
+          entry("workload", uses("json tested", CHECKER, LOG)),
           entry("clients", uses("tested workload")),
           entry(
               "http",

@@ -8,9 +8,6 @@ import ariadne.checker.edn.Edn;
 import ariadne.checker.edn.Keyword;
 import ariadne.checker.history.ReplyOutcome;
 import ariadne.command.BadInput;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -28,6 +25,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 
 /**
  * A client in any language: a program that reads one operation per line and prints one answer per
@@ -44,7 +42,6 @@ public final class ProgramDatabase implements Database {
   public static final long ANSWER_MILLIS = 2_500;
 
   private static final Set<String> READS = Set.of("members", "count", "poll", "watch", "revision");
-  private static final JsonFactory JSON = new JsonFactory();
 
   /** Put at the end of the output. No line can be equal to it. */
   private static final String END = "\n";
@@ -339,18 +336,9 @@ public final class ProgramDatabase implements Database {
   /** The fields of an object, with null for null. A list becomes one of EDN. */
   private static Map<String, String> fields(String line) {
     Map<String, String> fields = new HashMap<>();
-    try (JsonParser json = JSON.createParser(line)) {
-      if (json.nextToken() != JsonToken.START_OBJECT) {
-        return fields;
-      }
-      while (json.nextToken() == JsonToken.FIELD_NAME) {
-        String name = json.currentName();
-        if (json.nextToken() == JsonToken.START_ARRAY) {
-          fields.put(name, list(json));
-        } else {
-          fields.put(name, json.getValueAsString());
-          json.skipChildren();
-        }
+    try {
+      if (JsonValues.read(line) instanceof Map<?, ?> object) {
+        object.forEach((name, value) -> fields.put(name.toString(), text(value)));
       }
       return fields;
     } catch (IOException e) {
@@ -358,18 +346,20 @@ public final class ProgramDatabase implements Database {
     }
   }
 
-  /** The rest of a list. Texts lose their quotes, so {@code ["7"]} is the same as {@code [7]}. */
-  private static String list(JsonParser json) throws IOException {
-    StringJoiner list = new StringJoiner(" ", "[", "]");
-    while (json.nextToken() != JsonToken.END_ARRAY) {
-      list.add(
-          switch (json.currentToken()) {
-            case START_ARRAY -> list(json);
-            case VALUE_NULL -> "nil";
-            default -> StoredValues.element(json.getText());
-          });
-    }
-    return list.toString();
+  private static String text(Object value) {
+    return value instanceof List<?>
+        ? element(value)
+        : value == null || value instanceof Map ? null : value.toString();
+  }
+
+  /** Texts in a list lose their quotes, so {@code ["7"]} is the same as {@code [7]}. */
+  private static String element(Object value) {
+    return switch (value) {
+      case null -> "nil";
+      case List<?> list ->
+          list.stream().map(ProgramDatabase::element).collect(Collectors.joining(" ", "[", "]"));
+      default -> StoredValues.element(value.toString());
+    };
   }
 
   @Override
