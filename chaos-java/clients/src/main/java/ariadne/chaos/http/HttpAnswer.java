@@ -24,7 +24,7 @@ record HttpAnswer(
     boolean isOfCommand) {
   private static final int SHOWN_CHARS = 200;
 
-  /** Of an error page, far more than the words that its {@link AnswerShape} has. */
+  /** The length of the start of an error page that an {@link AnswerShape} compares. */
   private static final int PAGE_CHARS = 4_000;
 
   private static final Pattern SPACES = Pattern.compile("[\\s\\p{Cc}]+");
