@@ -101,7 +101,7 @@ final class HttpDatabase implements Database {
       return found(answers.add(request, answer, AnswerMeaning.ABSENT, AnswerEvidence.NONE), null);
     } else if (value.filter(StoredValues::isValue).isPresent()) {
       return new Reply(ReplyStatus.OK, StoredValues.large(value.orElseThrow()), "");
-    } else if (!readsLocally && knowledge.absences().include(answer, known, node(), checks)) {
+    } else if (isLateAbsence(answer, known, readsLocally ? checks::readLocally : checks::read)) {
       return found(
           answers.add(request, answer, AnswerMeaning.ABSENT, AnswerEvidence.READ_BACK), null);
     } else if (value.isPresent()) {
@@ -109,6 +109,11 @@ final class HttpDatabase implements Database {
       return found(answers.addText(request, answer, value.get()), StoredValues.large(value.get()));
     }
     return known.isSuccess(answer) ? withoutValue(request, answer, known) : error(request, answer);
+  }
+
+  private boolean isLateAbsence(HttpAnswer answer, KeyAnswers known, LateAbsences.KeyRead read)
+      throws InterruptedException {
+    return knowledge.absences().include(answer, known, node(), checks, read);
   }
 
   private Reply found(int row, String value) {
@@ -290,7 +295,7 @@ final class HttpDatabase implements Database {
         case SeenAnswer.DELETE ->
             api.saysAbsent(read)
                 || known.isAbsent(api, read)
-                || knowledge.absences().include(read, known, node(), checks);
+                || isLateAbsence(read, known, checks::read);
         case SeenAnswer.APPEND -> known.valueOf(read).orElse("").contains(update.value());
         default -> known.shows(read, update.value());
       };

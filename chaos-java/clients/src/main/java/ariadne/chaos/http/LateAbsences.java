@@ -1,46 +1,51 @@
 package ariadne.chaos.http;
 
 import ariadne.chaos.http.HttpCalibration.KeyAnswers;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Learns during a test that absent keys get another answer than before it, as when the answer names
- * the leader. Any thread may use it.
+ * Learns during a test that absent keys get other answers than before it, as when the answer names
+ * the leader or the key's shard. Any thread may use it.
  */
 final class LateAbsences {
-  private static final long RETRY_NANOS = 1_000_000_000L;
+  /** The least time between two experiments on a node, and the most that one searches. */
+  private static final long PERIOD_NANOS = 1_000_000_000L;
+
+  /** Enough new keys to reach each of a few shards. */
+  private static final int MAX_KEYS = 32;
 
   private final String keyPrefix = "lab-" + ThreadLocalRandom.current().nextInt(10_000, 100_000);
   private final AtomicInteger lastValue = new AtomicInteger(800_000);
-  private final List<AnswerShape> learned = new CopyOnWriteArrayList<>();
 
-  /** The shapes that a working node did not give for an absent key. */
-  private final Set<String> others = ConcurrentHashMap.newKeySet();
+  /** The {@linkplain AnswerShape#nameOf names} of the shapes that new keys got. */
+  private final Set<String> learned = ConcurrentHashMap.newKeySet();
 
   private final Map<String, Long> lastTryNanos = new HashMap<>();
+
+  /** An ordinary or a local read on the node that is asked. */
+  interface KeyRead {
+    HttpAnswer of(String key) throws NoHttpAnswer, InterruptedException;
+  }
 
   /**
    * Whether a read without a value has found no key. This may block for an experiment on the node
    * that answered: it reads new keys, between two reads of a stored value.
    */
-  boolean include(HttpAnswer read, KeyAnswers known, String name, HttpTransport node)
+  boolean include(
+      HttpAnswer answer, KeyAnswers known, String name, HttpTransport node, KeyRead read)
       throws InterruptedException {
-    if (learned.stream().anyMatch(it -> it.fits(read))) {
-      return true;
+    if (answer.status() != known.absent().samples().getLast().status()) {
+      return false;
     }
-    boolean isCandidate =
-        read.status() == known.absent().samples().getLast().status()
-            && !others.contains(AnswerShape.nameOf(read));
+    String shape = AnswerShape.nameOf(answer);
     try {
-      return isCandidate && isDue(name) && learn(read, known, node);
+      return learned.contains(shape) || (isDue(name) && learn(shape, known, node, read));
     } catch (NoHttpAnswer e) {
       return false;
     }
@@ -48,34 +53,50 @@ final class LateAbsences {
 
   private synchronized boolean isDue(String node) {
     long now = System.nanoTime();
-    boolean isDue = now - lastTryNanos.getOrDefault(node, now - RETRY_NANOS) >= RETRY_NANOS;
+    boolean isDue = now - lastTryNanos.getOrDefault(node, now - PERIOD_NANOS) >= PERIOD_NANOS;
     if (isDue) {
       lastTryNanos.put(node, now);
     }
     return isDue;
   }
 
-  private boolean learn(HttpAnswer read, KeyAnswers known, HttpTransport node)
+  private boolean learn(String shape, KeyAnswers known, HttpTransport node, KeyRead read)
       throws NoHttpAnswer, InterruptedException {
     String key = known.present().request().key();
     String value = known.valueOf(known.present()).orElse("");
-    String newKey = keyPrefix + "-late" + lastValue.incrementAndGet() % 10_000;
-    if (!known.shows(node.read(key), value)) { // Another shard may own it, or it may be lost.
+    int number = lastValue.incrementAndGet();
+    String newKey = keyPrefix + "-late" + number % 10_000;
+    if (!known.shows(read.of(key), value)) { // Another shard may own it, or it may be lost.
       key = newKey;
-      value = lastValue.toString();
-      if (!node.write(key, value).isSuccess() || !known.shows(node.read(key), value)) {
+      value = Integer.toString(number);
+      if (!node.write(key, value).isSuccess() || !known.shows(read.of(key), value)) {
         return false;
       }
     }
-    List<HttpAnswer> samples = new ArrayList<>();
-    while (samples.size() < HttpCalibration.SAMPLES) {
-      samples.add(node.read(newKey + "-absent" + samples.size()));
-      if (known.absent().fits(samples.getLast())) {
-        others.add(AnswerShape.nameOf(read));
-        return false;
+    Optional<String> witness = newKeyWith(shape, newKey + "-absent", read);
+    // An error such as "400 wrong shard" answers a write of that key as well.
+    boolean isAbsence =
+        witness.isPresent()
+            && !AnswerShape.nameOf(node.write(witness.get(), value)).equals(shape)
+            && known.shows(read.of(key), value);
+    if (isAbsence) {
+      learned.add(shape);
+    }
+    return isAbsence;
+  }
+
+  /** The key must get the shape several times in a row, which an error by chance would not do. */
+  private static Optional<String> newKeyWith(String shape, String prefix, KeyRead read)
+      throws NoHttpAnswer, InterruptedException {
+    long deadlineNanos = System.nanoTime() + PERIOD_NANOS;
+    for (int i = 0; i < MAX_KEYS && System.nanoTime() - deadlineNanos < 0; i++) {
+      int samples = 0;
+      while (AnswerShape.nameOf(read.of(prefix + i)).equals(shape)) {
+        if (++samples == HttpCalibration.SAMPLES) {
+          return Optional.of(prefix + i);
+        }
       }
     }
-    AnswerShape shape = new AnswerShape(samples);
-    return shape.fits(read) && known.shows(node.read(key), value) && learned.add(shape);
+    return Optional.empty();
   }
 }

@@ -122,6 +122,16 @@ final class AnswerTableTest {
   }
 
   @Test
+  void anAbsenceThatNamesItsShardIsLearnedAlthoughOtherShardsAnswerAsCalibrated()
+      throws InterruptedException {
+    store.absent = "400 alpha has nothing";
+    Database client = calibrated();
+    store.absentOnShard = "400 beta has nothing";
+    assertThat(client.get("r7")).isEqualTo(new Reply(ReplyStatus.OK, null, ""));
+    assertThat(factory.answers().doubt(row(client))).isPresent();
+  }
+
+  @Test
   void anErrorOfOneKeyIsNotLearnedAsAnAbsence() throws InterruptedException {
     store.absent = "400 alpha has nothing";
     Database client = calibrated();
@@ -134,8 +144,8 @@ final class AnswerTableTest {
   void aReplicaThatRefusesWritesMayHaveItsOwnAnswerForAnAbsentKey() throws InterruptedException {
     store.absent = "400 alpha has nothing";
     Database client = calibrated();
-    store.always = "400 beta has nothing";
-    store.refuses = key -> !store.values.containsKey(key);
+    store.absent = "400 beta has nothing";
+    store.written = "403 read-only";
     assertThat(client.get("r2")).isEqualTo(new Reply(ReplyStatus.OK, null, ""));
   }
 

@@ -61,6 +61,9 @@ public final class MockStore implements AutoCloseable {
   /** Unless it is null, the answer to every request, which then has no effect. */
   volatile String always;
 
+  /** Unless it is null, the answer to a read of an absent key whose name ends with 7. */
+  volatile String absentOnShard;
+
   /** Unless it is null, the header of every answer. */
   volatile String location;
 
@@ -244,7 +247,7 @@ public final class MockStore implements AutoCloseable {
     if (!conditions.containsKey("set") && exchange.getRequestMethod().equals("GET")) {
       return values.containsKey(key)
           ? (conditions.containsKey("local") ? foundLocally : found).replace("VERSION", version)
-          : absent;
+          : key.endsWith("7") && absentOnShard != null ? absentOnShard : absent;
     }
     updates.incrementAndGet();
     if (conditions.containsKey("set")) {

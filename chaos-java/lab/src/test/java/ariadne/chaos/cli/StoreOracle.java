@@ -106,6 +106,11 @@ final class StoreOracle {
         && output.replaceAll("\\s+", " ").contains("second half of any partition");
   }
 
+  /** The failures of such a command look like answers, so the lab can only name that flaw. */
+  private boolean hidesFailures() {
+    return store.has(StoreTrait.FAILURE, "silent") && output.contains("Such answers prove nothing");
+  }
+
   private boolean mayFail() {
     return (store.forbidsBug()
             || store.bug() == StoreBug.NO_RECOVERY
@@ -136,7 +141,7 @@ final class StoreOracle {
       assertThat(mayFail() && !store.bug().isOnlySuspected()).as("false alarm").isTrue();
       checkFinding(results.maps("findings").getFirst());
       checkExample();
-    } else if (mustFail() && store.bug().isOnlySuspected()) {
+    } else if (mustFail() && store.bug().isOnlySuspected() && !hidesFailures()) {
       assertThat(results.maps("findings"))
           .as("unnamed bug")
           .anyMatch(
