@@ -15,8 +15,10 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -51,6 +53,11 @@ record Build(Path home, List<String> modules, BuildProducts products, boolean is
       Pattern.compile("Building Ariadne (\\w+) .*\\[(\\d+)/(\\d+)]");
 
   private static final Pattern FETCHED = Pattern.compile("\\(([0-9.]+) ([kM])B at ");
+
+  private static final Pattern DOWNLOAD_ERROR =
+      Pattern.compile("Could not transfer|failed to transfer");
+
+  private static final Pattern PROXY = Pattern.compile("(?:\\w+://)?(?:.*@)?([^/@]+):(\\d+)/?");
 
   /** Takes the clone, {@code --classes} or {@code --jars} to build only those, and the modules. */
   public static void main(String[] args) throws InterruptedException {
@@ -159,11 +166,41 @@ record Build(Path home, List<String> modules, BuildProducts products, boolean is
     if (maven.exitValue() == 0) {
       return 0;
     }
-    try (Stream<String> lines = Files.lines(log)) {
-      lines.filter(line -> line.contains("ERROR")).limit(20).forEach(System.err::println);
-    }
+    String output = Files.readString(log);
+    String remedy = downloadRemedy(output, System.getenv());
+    Stream<String> errors = output.lines().filter(line -> line.contains("ERROR"));
+    (remedy.isEmpty() ? errors.limit(20) : errors.filter(DOWNLOAD_ERROR.asPredicate()).limit(1))
+        .forEach(System.err::println);
     System.err.println("ariadne: the build failed; see " + log);
+    System.err.print(remedy);
     return FAILED;
+  }
+
+  /** Returns lines that say what Maven needs for its downloads; empty if none has failed. */
+  static String downloadRemedy(String log, Map<String, String> environment) {
+    if (log.lines().noneMatch(it -> it.contains("ERROR") && DOWNLOAD_ERROR.matcher(it).find())) {
+      return "";
+    } else if (log.contains("PKIX path")) {
+      return """
+      Java does not trust the certificate of the repository. If a proxy inspects TLS, import its CA:
+          %s/bin/keytool -importcert -cacerts -alias proxy -file CA.pem
+      """
+          .formatted(System.getProperty("java.home"));
+    }
+    // The variable may contain a password, so only its host and port are printed.
+    String proxy =
+        Stream.of("https_proxy", "HTTPS_PROXY", "http_proxy", "HTTP_PROXY")
+            .map(name -> PROXY.matcher(environment.getOrDefault(name, "")))
+            .filter(Matcher::matches)
+            .map(it -> "<host>%s</host><port>%s</port>".formatted(it.group(1), it.group(2)))
+            .findFirst()
+            .orElse("<host>HOST</host><port>PORT</port>");
+    return """
+    Maven could not download its packages. It ignores https_proxy, so behind a proxy it needs
+    this in ~/.m2/settings.xml, with <username> and <password> if the proxy asks for them:
+        <settings><proxies><proxy>%s</proxy></proxies></settings>
+    """
+        .formatted(proxy);
   }
 
   private List<String> command() throws IOException {

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,20 @@ class BuildTest {
         .doesNotContain("[INFO]");
     assertThat(process.waitFor()).isEqualTo(Main.FAILED);
     assertThat(home.resolve("target/build.log")).content().contains("-pl node-java/node -am");
+  }
+
+  @Test
+  void aFailedDownloadNamesWhatMavenNeeds() {
+    String log = "[ERROR] Could not transfer artifact org.junit:junit-bom:pom:5 from/to central: ";
+    Map<String, String> proxy = Map.of("HTTPS_PROXY", "http://me:p@ss@proxy.example:3128/");
+    assertThat(Build.downloadRemedy(log + "Connection refused", proxy))
+        .contains("~/.m2/settings.xml", "<proxy><host>proxy.example</host><port>3128</port>")
+        .doesNotContain("p@ss");
+    assertThat(Build.downloadRemedy(log, Map.of())).contains("<host>HOST</host>");
+    assertThat(Build.downloadRemedy(log + "PKIX path building failed", proxy))
+        .contains("keytool -importcert -cacerts");
+    assertThat(Build.downloadRemedy("[WARNING] Could not transfer\n[ERROR] no symbol", proxy))
+        .isEmpty();
   }
 
   @Test
