@@ -129,7 +129,7 @@ public final class Workloads {
                 + parts[0]
                 + " has no setting \""
                 + setting
-                + "\"; ./ariadne test --help names all");
+                + "\"; ./ariadne test --help workload names all");
       }
     }
     return workload;
