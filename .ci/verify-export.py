@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Verifies an export without gaps, as docs/database/chain.md specifies it, and prints its head."""
+"""Verifies an export without gaps, as node-java/STORAGE.md specifies it, and prints its head."""
 import sys
 from hashlib import sha256
 

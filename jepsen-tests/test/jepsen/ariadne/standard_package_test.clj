@@ -19,7 +19,7 @@
              op)))
 
 (deftest the-example-of-the-guide-works
-  (let [guide (slurp "../docs/add.md")
+  (let [guide (slurp "../EXTENDING.md")
         _ (load-string (second (re-find #"(?s)```clojure\n(.*?)```" guide)))
         entry (load-string (re-find #"\{:kind :shutdown.*" guide))
         ops (with-redefs [faults/all (conj faults/all entry)
