@@ -15,6 +15,7 @@ Json = dict[str, Any]
 Connection = TypeVar("Connection")
 
 READS = ("read", "members", "count", "poll")
+STATELESS = ("write", "cas", "delete", "txn", "transfer")
 UNSUPPORTED: Json = {"unsupported": True}
 
 
@@ -53,6 +54,7 @@ def serve(
     execute: Callable[[Connection, Json], Json],
     *errors: type[Exception],
     node: Callable[[Connection], str] | None = None,
+    reusable: bool = False,
 ) -> None:
     """Answers operations until standard input ends. It connects again after each error.
 
@@ -60,6 +62,8 @@ def serve(
     other exception ends the client, which the lab reports.
 
     node: the name or HOST:PORT of the connection's node, if that may not be the client's own.
+    reusable: whether dropping a connection ends all its work. If so, the lab need not start a new
+    program after an indeterminate write.
     """
     expected: tuple[type[Exception], ...] = (Rejected, OSError, *errors)
     connection: Connection | None = None
@@ -76,4 +80,6 @@ def serve(
         except expected as error:
             has_failed = isinstance(error, Rejected) or operation["f"] in READS
             connection, answer = None, {"fail" if has_failed else "unknown": describe(error)}
+            if reusable and not has_failed and operation["f"] in STATELESS:
+                answer["reusable"] = True
         print(json.dumps(answer, default=repr), flush=True)

@@ -111,7 +111,7 @@ final class HttpDatabase implements Database {
     return known.isSuccess(answer) ? withoutValue(request, answer, known) : error(request, answer);
   }
 
-  private boolean isLateAbsence(HttpAnswer answer, KeyAnswers known, LateAbsences.KeyRead read)
+  private boolean isLateAbsence(HttpAnswer answer, KeyAnswers known, LateAbsences.NodeRead read)
       throws InterruptedException {
     return knowledge.absences().include(answer, known, node(), checks, read);
   }
@@ -376,6 +376,12 @@ final class HttpDatabase implements Database {
   @Override
   public String responder() {
     return transport.responder();
+  }
+
+  /** {@inheritDoc} Connections belong to the pool, and the transport takes a new client id. */
+  @Override
+  public boolean isReusable() {
+    return !api.hasCommands();
   }
 
   @Override

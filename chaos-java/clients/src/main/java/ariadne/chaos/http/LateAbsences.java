@@ -29,7 +29,7 @@ final class LateAbsences {
   private final Map<String, Long> lastTryNanos = new HashMap<>();
 
   /** An ordinary or a local read on the node that is asked. */
-  interface KeyRead {
+  interface NodeRead {
     HttpAnswer of(String key) throws NoHttpAnswer, InterruptedException;
   }
 
@@ -38,7 +38,7 @@ final class LateAbsences {
    * that answered: it reads new keys, between two reads of a stored value.
    */
   boolean include(
-      HttpAnswer answer, KeyAnswers known, String name, HttpTransport node, KeyRead read)
+      HttpAnswer answer, KeyAnswers known, String name, HttpTransport node, NodeRead read)
       throws InterruptedException {
     if (answer.status() != known.absent().samples().getLast().status()) {
       return false;
@@ -60,7 +60,7 @@ final class LateAbsences {
     return isDue;
   }
 
-  private boolean learn(String shape, KeyAnswers known, HttpTransport node, KeyRead read)
+  private boolean learn(String shape, KeyAnswers known, HttpTransport node, NodeRead read)
       throws NoHttpAnswer, InterruptedException {
     String key = known.present().request().key();
     String value = known.valueOf(known.present()).orElse("");
@@ -86,7 +86,7 @@ final class LateAbsences {
   }
 
   /** The key must get the shape several times in a row, which an error by chance would not do. */
-  private static Optional<String> newKeyWith(String shape, String prefix, KeyRead read)
+  private static Optional<String> newKeyWith(String shape, String prefix, NodeRead read)
       throws NoHttpAnswer, InterruptedException {
     long deadlineNanos = System.nanoTime() + PERIOD_NANOS;
     for (int i = 0; i < MAX_KEYS && System.nanoTime() - deadlineNanos < 0; i++) {

@@ -241,6 +241,14 @@ public interface Database extends AutoCloseable {
     return null;
   }
 
+  /**
+   * Whether the client can go on as a new process after its last operation, which was
+   * indeterminate. It then keeps nothing of that operation, such as a connection or a lock.
+   */
+  default boolean isReusable() {
+    return false;
+  }
+
   @Override
   void close();
 }

@@ -85,6 +85,11 @@ abstract class ForwardingClient implements Database {
   }
 
   @Override
+  public boolean isReusable() {
+    return client.isReusable();
+  }
+
+  @Override
   public void close() {
     client.close();
   }

@@ -57,6 +57,7 @@ public final class ProgramDatabase implements Database {
   private Exchange lastExchange;
   private Map<String, String> nodeNames = Map.of();
   private String responder;
+  private boolean isReusable;
   private long readyMillis = MIN_READY_MILLIS;
 
   /** Whether it has printed a blank line since the last answer. */
@@ -204,6 +205,7 @@ public final class ProgramDatabase implements Database {
 
   private Reply request(boolean isRead, String line) throws InterruptedException {
     responder = null;
+    isReusable = false;
     try {
       start();
     } catch (IOException e) {
@@ -254,7 +256,7 @@ public final class ProgramDatabase implements Database {
     BlockingQueue<String> received = new LinkedBlockingQueue<>();
     lines = received;
     BufferedReader output = process.inputReader(StandardCharsets.UTF_8);
-    Thread.ofVirtual().start(() -> readLines(output, received));
+    Thread.ofPlatform().daemon().name("client output").start(() -> readLines(output, received));
     String first = lines.poll(readyMillis, TimeUnit.MILLISECONDS);
     if (first == null) {
       throw new IOException(NOT_READY);
@@ -314,6 +316,7 @@ public final class ProgramDatabase implements Database {
     } else if (fields.containsKey("fail")) {
       return ErrorReplies.declined(fields.get("fail"));
     } else if (fields.containsKey("unknown")) {
+      isReusable = "true".equals(fields.get("reusable"));
       return new Reply(ReplyStatus.INDETERMINATE, null, fields.get("unknown"));
     } else if (fields.containsKey("unsupported")) {
       return new Reply(ReplyStatus.UNSUPPORTED, null, "unsupported");
@@ -375,6 +378,11 @@ public final class ProgramDatabase implements Database {
   @Override
   public String responder() {
     return responder;
+  }
+
+  @Override
+  public boolean isReusable() {
+    return isReusable;
   }
 
   @Override

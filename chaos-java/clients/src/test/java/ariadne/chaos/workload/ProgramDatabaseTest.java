@@ -59,6 +59,20 @@ final class ProgramDatabaseTest {
   }
 
   @Test
+  void aProgramIsReusableOnlyAfterAnAnswerThatSaysSo() throws Exception {
+    String answer = "read line; echo '{\"unknown\":\"timeout\"%s}'; ";
+    String reusable = answer.formatted(",\"reusable\":true");
+    try (Database client =
+        new ClientTimeouts(
+            client(READY + reusable + answer.formatted("") + reusable + "read line"), () -> 0)) {
+      for (boolean isReusable : List.of(true, false, true, false)) { // In the end it exits.
+        assertThat(client.put("r1", "1").status()).isEqualTo(ReplyStatus.INDETERMINATE);
+        assertThat(client.isReusable()).isEqualTo(isReusable);
+      }
+    }
+  }
+
+  @Test
   void eachAnswerHasAMeaning() throws Exception {
     assertThat(answered("{\"ok\":\"17\"}").value()).isEqualTo("17");
     assertThat(answered("{\"ok\":17}").value()).isEqualTo("17");

@@ -53,6 +53,7 @@ final class WorkerTest {
 
   private boolean openFails;
   private boolean closeFails;
+  private boolean isReusable;
 
   @Test
   void anIndeterminateOperationEndsItsProcess() {
@@ -61,6 +62,16 @@ final class WorkerTest {
     assertThat(processes()).containsExactly(2L, 2L, 17L, 17L, 17L, 32L);
     assertThat(events)
         .containsExactly("open 2", "close 2", "open 17", "close 17", "open 32", "close 32");
+    assertComplete();
+  }
+
+  @Test
+  void aReusableClientContinuesAsTheNextProcess() {
+    isReusable = true;
+    script.addAll(List.of("ok", "info", "ok", "info", "ok"));
+    worker(2, 5).run();
+    assertThat(processes()).containsExactly(2L, 2L, 17L, 17L, 32L);
+    assertThat(events).containsExactly("open 2", "close 2");
     assertComplete();
   }
 
@@ -383,6 +394,11 @@ final class WorkerTest {
     @Override
     public String node() {
       return "n1";
+    }
+
+    @Override
+    public boolean isReusable() {
+      return isReusable;
     }
 
     @Override
