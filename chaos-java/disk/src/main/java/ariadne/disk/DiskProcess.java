@@ -13,6 +13,14 @@ import java.util.concurrent.TimeUnit;
  * user and mount namespace.
  */
 public final class DiskProcess implements AutoCloseable {
+  /**
+   * The JVM options that save a lab's CPU time, and that of its other JVMs: the choice of compiler,
+   * and the class archive, which needs the same native access.
+   */
+  public static final String INHERITED =
+      "-XX:(TieredStopAtLevel|AOTCache|SharedArchiveFile)=.*|-Xlog:(aot|cds)\\*=off"
+          + "|--enable-native-access=.*";
+
   private static final Path DEVICE = Path.of("/dev/fuse");
   private static final long START_SECONDS = 30;
   private static final long STOP_SECONDS = 5;
@@ -56,9 +64,8 @@ public final class DiskProcess implements AutoCloseable {
     command.add(
         "-Xms64m"); // Else the garbage of writes fills a heap sized by the machine's memory.
     command.addAll(List.of("-Xmx512m", "-XX:+ExitOnOutOfMemoryError"));
-    // A lab that saves the work of the optimizing compiler wants that for its disks, too.
     List<String> inherited = ManagementFactory.getRuntimeMXBean().getInputArguments();
-    inherited.stream().filter(it -> it.startsWith("-XX:TieredStopAtLevel=")).forEach(command::add);
+    inherited.stream().filter(it -> it.matches(INHERITED)).forEach(command::add);
     // Another collector may come from the environment, and a JVM rejects two.
     String other = "(-XX:)?\\+(Use(Parallel|G1|Z|Shenandoah|Epsilon)GC|AggressiveHeap)";
     if (inherited.stream().noneMatch(it -> it.matches(other))) {

@@ -104,6 +104,8 @@ record Build(Path home, List<String> modules, BuildProducts products, boolean is
       if (modules.equals(List.of("node-java/etcd")) && products != BuildProducts.JARS) {
         System.err.println("caching classes for faster starts (once per build, about 15 s) ...");
         writeClasses("node-java/etcd", "write-etcd-class-archive");
+      } else if (modules.getFirst().matches("chaos-java/(lab|databases)")) {
+        writeClasses(modules.getFirst(), "write-lab-class-archive", modules.getFirst());
       }
       return 0;
     }
@@ -233,8 +235,8 @@ record Build(Path home, List<String> modules, BuildProducts products, boolean is
         : progress + String.format(Locale.ROOT, ", %.1f MB fetched", megabytes);
   }
 
-  /** Writes an archive of classes, with which a node starts faster. Nothing fails without it. */
-  private void writeClasses(String module, String command)
+  /** Writes an archive of classes, with which a JVM starts faster. Nothing fails without it. */
+  private void writeClasses(String module, String... command)
       throws IOException, InterruptedException {
     File classes = home.resolve(module).resolve("target/classes.jsa").toFile();
     if (products == BuildProducts.JARS || !classes.getParentFile().exists()) {
@@ -248,7 +250,8 @@ record Build(Path home, List<String> modules, BuildProducts products, boolean is
       }
     }
     classes.delete();
-    ProcessBuilder writer = new ProcessBuilder(home + "/ariadne", command);
+    ProcessBuilder writer = new ProcessBuilder(home + "/ariadne");
+    writer.command().addAll(List.of(command));
     writer.environment().put("ARIADNE_NO_BUILD", "yes");
     writer.environment().remove("ARIADNE_HEAP"); // A wrong value would leave an empty archive.
     writer

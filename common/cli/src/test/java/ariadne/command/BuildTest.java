@@ -79,6 +79,8 @@ class BuildTest {
     "etcd, node-java/etcd, node-java/etcd/target/ariadne-etcd.jar",
     "etcd, node-java/etcd, node-java/etcd/target/lib/ariadne-node.jar",
     "status, node-java/node, node-java/node/target/ariadne-node.jar",
+    "check, chaos-java/lab, chaos-java/lab/target/lib/ariadne-cli.jar",
+    "test, chaos-java/databases, chaos-java/databases/target/lib/ariadne-cli.jar",
     "test, chaos-java/databases, node-java/node/target/lib/ariadne-cli.jar"
   })
   void theLauncherRenewsAClassArchiveThatIsOlderThanAJar(
@@ -97,6 +99,15 @@ class BuildTest {
     assertThat(launch(home, command)).contains("--classes " + module + "\n");
     create(archive, 3000);
     assertThat(launch(home, command)).contains("ariadne.command.Main").doesNotContain("Build.java");
+  }
+
+  @Test
+  void theLabGetsAClassArchiveOfItsModule(@TempDir Path home) throws Exception {
+    script(home.resolve("ariadne"), "echo \"$*\" >>\"$0.calls\"");
+    create(home.resolve("chaos-java/lab/target/lib/ariadne-cli.jar"), 2000);
+    List<String> modules = List.of("chaos-java/lab");
+    assertThat(new Build(home, modules, Build.BuildProducts.CLASSES, false).run()).isZero();
+    assertThat(home.resolve("ariadne.calls")).hasContent("write-lab-class-archive chaos-java/lab");
   }
 
   @Test

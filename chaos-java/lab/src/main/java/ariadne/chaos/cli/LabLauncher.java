@@ -27,6 +27,7 @@ import ariadne.chaos.terminal.TestOutput;
 import ariadne.command.ChildJvm;
 import ariadne.command.Main;
 import ariadne.command.Secrets;
+import ariadne.disk.DiskProcess;
 import ariadne.faults.FailoverDraw;
 import ariadne.faults.FaultKind;
 import java.io.IOException;
@@ -235,7 +236,7 @@ final class LabLauncher {
         NetworkNamespaces.command(child.command(), target != null && !target.images().isEmpty()));
   }
 
-  /** A JVM without a terminal. It inherits only the heap and the choice of compiler. */
+  /** A JVM without a terminal. It inherits only the heap, the compiler and the class archive. */
   static ProcessBuilder child(List<String> arguments) {
     List<String> inherited = ManagementFactory.getRuntimeMXBean().getInputArguments();
     String heap =
@@ -253,7 +254,7 @@ final class LabLauncher {
                 "-Dariadne.home=" + System.getProperty("ariadne.home", "."),
                 "-Dariadne.terminal=false",
                 "-Dstdout.encoding=UTF-8")); // The store may have any name.
-    inherited.stream().filter(it -> it.startsWith("-XX:TieredStopAtLevel=")).forEach(options::add);
+    inherited.stream().filter(it -> it.matches(DiskProcess.INHERITED)).forEach(options::add);
     return jvm(options, arguments);
   }
 
