@@ -11,7 +11,9 @@ public final class ProcessTrees {
    * "Killed" and runs its next command.
    */
   public static void kill(Process process) {
-    List<ProcessHandle> descendants = process.descendants().toList();
+    // The search reads all of /proc, and a process that has exited has no children any more.
+    List<ProcessHandle> descendants =
+        process.isAlive() ? process.descendants().toList() : List.of();
     // Unlike the handle, the process also closes its pipes, which blocks during a write to them.
     process.toHandle().destroyForcibly();
     descendants.forEach(ProcessHandle::destroyForcibly);

@@ -49,11 +49,7 @@ public final class ClientProcesses {
 
   /** Kills the process with its descendants, if it still runs. Does not wait. */
   public static void end(Process process) {
-    if (process.isAlive()) {
-      ProcessTrees.kill(process);
-    } else {
-      process.destroy(); // Closes its pipes.
-    }
+    ProcessTrees.kill(process);
     RUNNING.remove(process);
   }
 

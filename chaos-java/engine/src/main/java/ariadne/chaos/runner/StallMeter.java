@@ -21,13 +21,8 @@ final class StallMeter implements AutoCloseable {
   private final Thread thread;
   private volatile long dueNanos = Long.MAX_VALUE;
 
-  /**
-   * @param isVirtual whether to wait with the clients' virtual threads. Code of a user can block
-   *     all of those while it waits for the database, which is no stall of the lab
-   */
-  StallMeter(TestClock clock, boolean isVirtual) {
-    Thread.Builder builder = isVirtual ? Thread.ofVirtual() : Thread.ofPlatform().daemon();
-    this.thread = builder.name("stall meter").unstarted(this::run);
+  StallMeter(TestClock clock) {
+    this.thread = Thread.ofPlatform().daemon().name("stall meter").unstarted(this::run);
     this.clock = clock;
   }
 

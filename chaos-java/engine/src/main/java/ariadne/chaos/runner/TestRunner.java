@@ -49,7 +49,7 @@ final class TestRunner {
     NodeProber prober = round.serving().prober();
     supervisor =
         new Supervisor(plan, round.lab(), prober, round.clock(), round::checkAlarm, round::event);
-    stalls = new StallMeter(round.clock(), !plan.program().hasCostlyClients());
+    stalls = new StallMeter(round.clock());
     nemesis =
         new NemesisRecorder(
             plan,

@@ -5,7 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 
-/** The threads of the clients of one round. */
+/**
+ * The threads of the clients of one round. They are platform threads, which an answer wakes
+ * directly. A virtual one would need a poller and a carrier to wake up, which costs more CPU time.
+ */
 final class WorkerThreads {
   /** Longer than any operation takes, besides the wait for a client that is a program. */
   private static final long LAST_OPERATION_NANOS = 2_500_000_000L;
@@ -23,8 +26,8 @@ final class WorkerThreads {
   }
 
   void start(Worker worker) {
-    threads.put(
-        worker, Thread.ofVirtual().name("worker-" + threads.size()).start(worker.withTurns(turns)));
+    Thread.Builder builder = Thread.ofPlatform().daemon().name("worker-" + threads.size());
+    threads.put(worker, builder.start(worker.withTurns(turns)));
   }
 
   /** Ends the workers that have no request in flight. The recorder must have stopped. */

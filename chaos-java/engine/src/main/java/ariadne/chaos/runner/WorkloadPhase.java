@@ -27,6 +27,7 @@ record WorkloadPhase(
     RoundObserver observer,
     StallMeter stalls,
     RunningCheck check) {
+  private static final long POLL_NANOS = 200_000_000;
 
   void run() throws InterruptedException {
     TestSpec plan = round.plan();
@@ -82,7 +83,8 @@ record WorkloadPhase(
     while ((clock.getAsLong() < endNanos() || nemesis.isInProcedure()) && recorder.isOpen()) {
       round.cluster().newLeader().ifPresent(this::leads);
       round.attempt(() -> nemesis.forEachFreeNode(this::supervise));
-      TimeUnit.MILLISECONDS.sleep(200);
+      long leftNanos = endNanos() - clock.getAsLong();
+      TimeUnit.NANOSECONDS.sleep(leftNanos > 0 ? Math.min(leftNanos, POLL_NANOS) : POLL_NANOS);
       long scheduleMillis = (clock.getAsLong() - nemesis.stalledNanos()) / 1_000_000;
       progress.second((int) (scheduleMillis / 1000));
       if (!requirements.areMet(clock.getAsLong())) {

@@ -112,6 +112,29 @@ public final class NamespaceNetwork implements LocalNetwork {
       done
       """;
 
+  /** The lab's links form a group, because the kernel takes 20 ms for each separate deletion. */
+  private static final String ADD_BRIDGE =
+      """
+      ip -batch - <<END
+      link add ariadne0 group 77 address %s type bridge
+      addr add %s/24 dev ariadne0
+      addr add %s/24 dev ariadne0
+      link set ariadne0 up
+      END
+      """;
+
+  private static final String ADD_NODE =
+      """
+      ip -batch - <<END && ip -n %1$s -batch - <<END
+      netns add %1$s
+      link add veth-%1$s group 77 type veth peer name eth0 netns %1$s
+      END
+      addr add %2$s/24 dev eth0
+      link set eth0 address %3$s up
+      link set lo up
+      END
+      """;
+
   /**
    * Connects the relay's interface to the bridge. With ARP, the interface would answer for the
    * lab's addresses.
@@ -119,7 +142,7 @@ public final class NamespaceNetwork implements LocalNetwork {
   private static final String CONNECT_RELAY =
       """
       ip -batch - <<END
-      link add veth-relay type veth peer name relay
+      link add veth-relay group 77 type veth peer name relay
       link set relay arp off up
       link set veth-relay master ariadne0 up
       END
@@ -162,10 +185,7 @@ public final class NamespaceNetwork implements LocalNetwork {
       filters.put(node, new PacketFilter(node));
     }
     try {
-      SystemTool.run("ip", "link", "add", "ariadne0", "address", BRIDGE_ADDRESS, "type", "bridge");
-      SystemTool.run("ip", "addr", "add", SUBNET + "1/24", "dev", "ariadne0");
-      SystemTool.run("ip", "addr", "add", LAB_HOST + "/24", "dev", "ariadne0");
-      SystemTool.run("ip", "link", "set", "ariadne0", "up");
+      SystemTool.run("/bin/sh", "-c", ADD_BRIDGE.formatted(BRIDGE_ADDRESS, SUBNET + 1, LAB_HOST));
       addresses.forEach(this::connect);
       for (DirectedLink link : Grudge.between(nodes, nodes).cuts()) {
         neighbourTables
@@ -227,15 +247,9 @@ public final class NamespaceNetwork implements LocalNetwork {
   }
 
   private void connect(String node, String address) {
-    String bridgeEnd = "veth-" + node;
-    SystemTool.run("ip", "netns", "add", node);
     SystemTool.run(
-        "ip", "link", "add", bridgeEnd, "type", "veth", "peer", "name", "eth0", "netns", node);
+        "/bin/sh", "-c", ADD_NODE.formatted(node, address, RelayedFrame.nodeAddress(node)));
     bridge.add(node);
-    SystemTool.run("ip", "-n", node, "addr", "add", address + "/24", "dev", "eth0");
-    SystemTool.run(
-        "ip", "-n", node, "link", "set", "eth0", "address", RelayedFrame.nodeAddress(node), "up");
-    SystemTool.run("ip", "-n", node, "link", "set", "lo", "up");
   }
 
   private static List<String> launcher(String node, List<String> firstProcess) {
@@ -466,14 +480,8 @@ public final class NamespaceNetwork implements LocalNetwork {
     if (localhost != null) {
       localhost.close();
     }
-    if (intercepted) {
-      SystemTool.attempt(List.of("ip", "link", "del", "relay"));
-    }
     neighbourTables.values().forEach(NeighbourTable::close);
-    for (String node : addresses.keySet()) {
-      SystemTool.attempt(List.of("ip", "link", "del", "veth-" + node));
-      SystemTool.attempt(List.of("ip", "netns", "del", node));
-    }
-    SystemTool.attempt(List.of("ip", "link", "del", "ariadne0"));
+    SystemTool.attempt(List.of("ip", "link", "del", "group", "77"));
+    addresses.keySet().forEach(node -> SystemTool.attempt(List.of("ip", "netns", "del", node)));
   }
 }
