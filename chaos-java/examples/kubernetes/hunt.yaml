@@ -1,4 +1,4 @@
-# A hundred pods share a hunt: kubectl apply -f hunt.yaml. See docs/kubernetes.md.
+# A hundred pods share a hunt: kubectl apply -f hunt.yaml. See README.md.
 apiVersion: batch/v1
 kind: Job
 metadata:
