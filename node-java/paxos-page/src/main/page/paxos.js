@@ -518,6 +518,7 @@ window.addEventListener("error", event => {
   $("broken").textContent = "The page has a fault, please report it: " + event.message;
 });
 window.addEventListener("resize", render);
+window.addEventListener("hashchange", () => openScene(location.hash.slice(1)));
 document.addEventListener("keydown", event => {
   if (event.ctrlKey || event.metaKey || event.altKey || event.target instanceof HTMLInputElement) {
     return;

@@ -184,7 +184,7 @@ final class MessageStory {
     long adopted = replica.leader.firstOwnHeight - 1;
     String chain =
         best.tip() == 0
-            ? "None of them has accepted a block."
+            ? "None of them reports an accepted block."
             : adopted == best.tip()
                 ? "It takes over the best chain among them: "
                     + blocks(adopted)
@@ -208,7 +208,7 @@ final class MessageStory {
       return new StepStory(1, learned + ", and gives up " + name(m.ballot()) + ".");
     }
     return ledBefore.equals(m.ballot())
-        ? new StepStory(6, learned + ". It still leads the others.")
+        ? new StepStory(6, learned + ". It goes on asking the others.")
         : new StepStory(1, learned + ".");
   }
 
@@ -261,34 +261,45 @@ final class MessageStory {
   }
 
   private StepStory onAccepted(Message.Accepted m) {
-    if (!ledBefore.equals(m.ballot())) {
+    if (!ledBefore.equals(m.ballot()) || replica.leader == null) {
       return new StepStory(5, self + " no longer leads under " + name(m.ballot()) + ".")
           .and("It counts nothing.");
     }
-    long height = m.height();
-    long holders =
-        replica.leader == null
-            ? 0
-            : replica.leader.followers().values().stream()
-                    .filter(each -> each.matchHeight >= height)
-                    .count()
-                + (replica.leader.forcedHeight() >= height ? 1 : 0);
-    String count =
-        holders + " of " + PlayCluster.SIZE + " nodes have accepted block " + height + " under ";
     long decided = replica.acceptorState().decided();
-    if (decided <= before.decided()) {
-      return decided >= height
-          ? new StepStory(5, self + " knows that " + sender + " has block " + height + ", too.")
-              .and("It was decided already.")
-          : new StepStory(5, count + name(m.ballot()) + ". Three are needed.");
+    if (decided > before.decided()) {
+      return new StepStory(5, knownAccepts(decided, m.ballot()) + ", a majority.")
+          .and("So the block is decided, and stays for good.")
+          .and(answeredWriter(replica.block(decided)))
+          .and(
+              before.decided() < replica.leader.firstOwnHeight
+                  ? self + " is now established as the leader."
+                  : "");
+    } else if (decided >= m.height()) {
+      return new StepStory(
+              5, self + " learns that " + sender + " has block " + m.height() + ", too.")
+          .and("It knew already that this block is decided.");
     }
-    return new StepStory(5, count + name(m.ballot()) + ", a majority.")
-        .and("So it is decided, and stays for good.")
-        .and(answeredWriter(replica.block(decided)))
+    return new StepStory(5, knownAccepts(m.height(), m.ballot()) + ".")
         .and(
-            before.decided() < replica.leader.firstOwnHeight
-                ? self + " is now established as the leader."
-                : "");
+            m.height() < replica.leader.firstOwnHeight
+                ? "It decides older blocks only together with one of its own."
+                : "It needs to know of three.");
+  }
+
+  /** More nodes may have accepted the block, and their answers may still be under way. */
+  private String knownAccepts(long height, Ballot ballot) {
+    long known =
+        replica.leader.followers().values().stream().filter(it -> it.matchHeight >= height).count()
+            + (replica.leader.forcedHeight() >= height ? 1 : 0);
+    return self
+        + " now knows that at least "
+        + known
+        + " of "
+        + PlayCluster.SIZE
+        + " nodes accepted block "
+        + height
+        + " under "
+        + name(ballot);
   }
 
   private static String answeredWriter(Block block) {
@@ -300,12 +311,15 @@ final class MessageStory {
   }
 
   private StepStory onDecided(Message.Decided m) {
-    if (replica.acceptorState().decided() > before.decided()) {
+    long decided = replica.acceptorState().decided();
+    if (decided > before.decided()) {
       return new StepStory(
-          4, self + " learns that its chain is decided up to block " + m.height() + ".");
+          4, self + " learns that its chain is decided up to block " + decided + ".");
+    } else if (decided >= m.height()) {
+      return new StepStory(4, self + " knew that already.");
     }
     return m.ballot().equals(before.accepted())
-        ? new StepStory(4, self + " knew that already.")
+        ? new StepStory(4, self + " hears that block " + m.height() + " is decided, but lacks it.")
         : new StepStory(
             4, self + " has not taken over this leader's chain, so it believes nothing.");
   }

@@ -101,7 +101,7 @@ final class Play {
     boolean led = cluster.replica(node).leader != null;
     cluster.halt(node);
     return new StepStory(
-        8,
+        0,
         "Node "
             + node
             + (led ? ", the leader," : "")
@@ -111,7 +111,7 @@ final class Play {
   private StepStory wake(int node) {
     cluster.wake(node);
     return new StepStory(
-        8, "Node " + node + " is back, with the promises and the blocks that are on its disk.");
+        0, "Node " + node + " is back, with the promises and the blocks that are on its disk.");
   }
 
   private StepStory campaign(int node) {
