@@ -50,6 +50,16 @@ public interface ClientFactory {
     return AnswerRules.NONE;
   }
 
+  /**
+   * Advice for a database that lacks the optional feature on which the clients build an operation.
+   * Empty if they need none for it.
+   *
+   * @param function as a {@code TrialOperation} has it
+   */
+  default String remedy(String function) {
+    return "";
+  }
+
   /** The nodes have started with empty data. */
   default void beginCluster() {}
 
@@ -109,6 +119,11 @@ public interface ClientFactory {
       @Override
       public AnswerRules answers() {
         return answers.rules();
+      }
+
+      @Override
+      public String remedy(String function) {
+        return RedisDatabase.remedy(function);
       }
     };
   }

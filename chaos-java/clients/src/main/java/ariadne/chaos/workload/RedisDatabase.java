@@ -82,6 +82,14 @@ public final class RedisDatabase implements Database {
     return this;
   }
 
+  /** Advice for a store that fails a trial operation; empty unless that needs a script. */
+  public static String remedy(String function) {
+    return List.of("cas", "append", "w", "transfer").contains(function)
+        ? "compare-and-set and transactions need Lua scripts, so enable EVAL in the store or"
+            + " write a client program"
+        : "";
+  }
+
   @Override
   public Reply get(String key) {
     return call(true, "GET", key);

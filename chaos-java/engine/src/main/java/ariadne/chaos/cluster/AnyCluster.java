@@ -208,6 +208,7 @@ public final class AnyCluster implements ClusterUnderTest {
             node -> eventListener.requests().recording(RequestPurpose.TRIAL, connect(node)),
             timeout,
             eventListener,
+            program.clients()::remedy,
             System::nanoTime,
             () -> TimeUnit.MILLISECONDS.sleep(POLL_MILLIS),
             timeoutMillis * 1_000_000);

@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Asks a database before a test what the workload will ask: many nodes listen before they can
@@ -49,6 +50,7 @@ final class ServingCheck implements AutoCloseable {
   private final AdaptiveTimeout timeout;
   private final Function<String, Database> connector;
   private final ClusterListener eventListener;
+  private final UnaryOperator<String> remedies;
   private final LongSupplier clockNanos;
   private final Pause pause;
   private final long deadlineNanos;
@@ -70,6 +72,7 @@ final class ServingCheck implements AutoCloseable {
 
   /**
    * @param connector creates a client of a node
+   * @param remedies by function: advice if it needs a feature that a database may lack; else empty
    * @param timeoutNanos until a node must serve the first operation
    */
   ServingCheck(
@@ -77,6 +80,7 @@ final class ServingCheck implements AutoCloseable {
       Function<String, Database> connector,
       AdaptiveTimeout timeout,
       ClusterListener eventListener,
+      UnaryOperator<String> remedies,
       LongSupplier clockNanos,
       Pause pause,
       long timeoutNanos) {
@@ -86,6 +90,7 @@ final class ServingCheck implements AutoCloseable {
     this.timeout = timeout;
     this.connector = connector;
     this.eventListener = eventListener;
+    this.remedies = remedies;
     this.clockNanos = clockNanos;
     this.pause = pause;
     this.deadlineNanos = clockNanos.getAsLong() + timeoutNanos;
@@ -93,7 +98,8 @@ final class ServingCheck implements AutoCloseable {
 
   /**
    * Asks the nodes in turns until one serves an operation. If all refuse it though they served
-   * another one, the test goes on: its verdict says what never succeeded.
+   * another one, the test goes on: without it if it needs an optional feature, and otherwise to a
+   * verdict that says what never succeeded.
    *
    * @return whether the database has it
    * @throws LabException if no node serves the first one in time, or one is answered wrongly
@@ -146,18 +152,31 @@ final class ServingCheck implements AutoCloseable {
     }
     String problem = sentence(name, operation, client, reply, missing);
     if (!served.isEmpty() && reply.isFailure() && clockNanos.getAsLong() > deadline) {
-      eventListener.report(
-          NoteKind.WARNING.note(
-              "no node is available for " + operation.function() + ": " + problem));
-      return Optional.of(true);
+      return Optional.of(keepsFailing(operation, problem, reply));
     }
-    await(name, since, deadline, problem + remedy(name, operation), reply);
+    await(name, since, deadline, problem + remedy(name, operation, reply), reply);
     if (hasGrown) {
       close();
       drainedNanos += timeout.backlogNanos();
       pauseFor(timeout.backlogNanos());
     }
     return Optional.empty();
+  }
+
+  /** Warns of an operation that every node fails. Returns whether the test still uses it. */
+  private boolean keepsFailing(TrialOperation operation, String problem, Database.Reply reply) {
+    String remedy = reply.isDeclined() ? "" : remedies.apply(operation.function());
+    String warning =
+        remedy.isEmpty()
+            ? "no node is available for " + operation.function() + ": " + problem
+            : "testing without "
+                + operation.function()
+                + ": "
+                + FindingText.plain(problem)
+                + "; "
+                + remedy;
+    eventListener.report(NoteKind.WARNING.note(warning));
+    return remedy.isEmpty();
   }
 
   /** Lets a slow database finish abandoned requests, so that the next one does not queue. */
@@ -239,8 +258,12 @@ final class ServingCheck implements AutoCloseable {
     return latencies.stream().min(Long::compare).orElse(0L);
   }
 
-  /** The user may not know that the lab sends deletes by default. */
-  private String remedy(String name, TrialOperation operation) {
+  /** The user may not know what an operation needs, or that the lab sends deletes by default. */
+  private String remedy(String name, TrialOperation operation, Database.Reply reply) {
+    String ofClient = remedies.apply(operation.function());
+    if (!ofClient.isEmpty() && reply.outcome() == ReplyOutcome.REJECTED && !reply.isDeclined()) {
+      return "; " + ofClient;
+    }
     return operation.equals(DeleteTrial.OPERATION) && !lab.isRunning(name)
         ? "; to test without deletes, pass --delete none for HTTP, or let a client program answer"
             + " {\"unsupported\":true}"

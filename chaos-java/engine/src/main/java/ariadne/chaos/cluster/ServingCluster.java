@@ -92,10 +92,12 @@ public final class ServingCluster {
               node -> client(RequestPurpose.TRIAL, node),
               clock,
               plan.contract().mayLagSeconds());
-      workloads = chooseFrom(plan.workloads());
-      hasLocalReads = cluster instanceof AnyCluster && cluster.has(OptionalTrials.LOCAL_READ);
-      cluster.answers().hiddenFailures().ifPresent(it -> output.warn(FindingText.plain(it)));
-      calibrate(clock, deadlineNanos);
+      try (var unused = CalibrationProgress.start(output, requests)) {
+        workloads = chooseFrom(plan.workloads());
+        hasLocalReads = cluster instanceof AnyCluster && cluster.has(OptionalTrials.LOCAL_READ);
+        cluster.answers().hiddenFailures().ifPresent(it -> output.warn(FindingText.plain(it)));
+        calibrate(clock, deadlineNanos);
+      }
       advice.silentAfterTrace(duties().calibration()).forEach(output::warn);
       if (!plan.program().io().ports().isEmpty()) { // A store may pass without ever replicating.
         advice.missingOptions().forEach(output::warn);
@@ -152,12 +154,20 @@ public final class ServingCluster {
     Set<String> missing = new LinkedHashSet<>();
     List<String> found = usable(names, plan.concurrency(), this::has, missing);
     if (found.isEmpty()) {
+      String remedy =
+          missing.stream()
+              .filter(it -> cluster instanceof AnyCluster)
+              .map(it -> plan.program().clients().remedy(it))
+              .filter(it -> !it.isEmpty())
+              .findFirst()
+              .orElse("./ariadne try lists the supported operations");
       throw new BadInput(
           "the workload "
               + plan.workload().replaceFirst(":.*", "")
               + " needs operations that this database does not have: "
               + String.join(", ", missing)
-              + "; ./ariadne try lists the supported operations");
+              + "; "
+              + remedy);
     }
     return found;
   }

@@ -3,12 +3,14 @@ package ariadne.chaos.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ariadne.chaos.clients.ClientFactory;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.nemesis.RecordingLab;
 import ariadne.chaos.service.TimeScale;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.DeleteTrial;
+import ariadne.chaos.workload.TrialOperation;
 import ariadne.chaos.workload.Workloads;
 import ariadne.checker.history.ReplyOutcome;
 import java.util.ArrayDeque;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +32,7 @@ final class ServingCheckTest {
   private final List<String> events = new ArrayList<>();
   private final List<String> asked = new CopyOnWriteArrayList<>();
   private final RecordingLab lab = new RecordingLab(3);
+  private UnaryOperator<String> remedies = function -> "";
   private long nowNanos;
   private AdaptiveTimeout timeout = new AdaptiveTimeout(1_500, true, 3);
 
@@ -38,6 +42,7 @@ final class ServingCheckTest {
         node -> new PlayedClient(node, nodes),
         timeout,
         events::add,
+        remedies,
         () -> nowNanos,
         () -> nowNanos += 100_000_000,
         TIMEOUT_NANOS);
@@ -206,6 +211,28 @@ final class ServingCheckTest {
         .last()
         .asString()
         .startsWith("no node is available for cas: the answer of n");
+  }
+
+  @Test
+  void aRedisStoreWithoutScriptsIsTestedWithoutCas() throws InterruptedException {
+    remedies = ClientFactory.ofRedis()::remedy;
+    ServingCheck check =
+        check(
+            (node, function) ->
+                function.equals("cas")
+                    ? not(Database.ReplyStatus.FAILED, "ERR Lua is disabled")
+                    : ok(function.equals("read") ? "1" : null));
+    List<String> usable = new ArrayList<>();
+    for (TrialOperation operation : Workloads.named("register", 1).trials().subList(0, 3)) {
+      usable.add(check.has(operation) ? operation.function() : "no " + operation.function());
+    }
+
+    assertThat(usable).containsExactly("write", "read", "no cas");
+    assertThat(events)
+        .last()
+        .asString()
+        .startsWith("testing without cas: ")
+        .contains("ERR Lua is disabled", "enable EVAL");
   }
 
   @Test
