@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -57,6 +58,7 @@ public final class NodeProber implements AutoCloseable {
   /** Whether a node gets its other probes only once it has passed its readiness check. */
   private volatile boolean awaitsReadiness = true;
 
+  private volatile boolean isCancelled;
   private int maxRequests = Integer.MAX_VALUE;
 
   /** The time that a slow database gets to finish a probe that has timed out. */
@@ -88,6 +90,21 @@ public final class NodeProber implements AutoCloseable {
     return this;
   }
 
+  /** Makes every further probe and observation throw {@link CancellationException}. */
+  public void cancel() {
+    isCancelled = true;
+  }
+
+  public boolean isCancelled() {
+    return isCancelled;
+  }
+
+  private void requireNotCancelled() {
+    if (isCancelled) {
+      throw new CancellationException("the probes were cancelled");
+    }
+  }
+
   LastAnswers answersSince(long nanos, RequestPurpose purpose) {
     return LastAnswers.since(nanos, purpose, requests.all());
   }
@@ -95,6 +112,7 @@ public final class NodeProber implements AutoCloseable {
   /** Sends each node its own probes and the first of its probes of keys, and returns its state. */
   List<NodeCheck> observe(RequestPurpose purpose, Map<String, List<NodeProbe>> ofKeys)
       throws InterruptedException {
+    requireNotCancelled();
     List<Callable<NodeCheck>> tasks =
         lab.nodes().stream()
             .<Callable<NodeCheck>>map(
@@ -184,6 +202,7 @@ public final class NodeProber implements AutoCloseable {
   /** Sends one probe to one node. Blocks until the answer or the client's timeout. */
   public RecordedRequest ask(String node, NodeProbe probe, RequestPurpose purpose)
       throws InterruptedException {
+    requireNotCancelled();
     AtomicLong sentNanos = new AtomicLong(clock.getAsLong());
     AtomicReference<Database> used = new AtomicReference<>();
     Supplier<Database> client =
@@ -211,7 +230,7 @@ public final class NodeProber implements AutoCloseable {
     SentRequest sent =
         new SentRequest(probe.kind(), probe.key(), node, responder, nanos, outcome, error);
     RecordedRequest request = requests.add(purpose, sent);
-    if (outcome == ReplyOutcome.NO_ANSWER && drainNanos > 0) {
+    if (outcome == ReplyOutcome.NO_ANSWER && drainNanos > 0 && !isCancelled) {
       clock.waitUntil(clock.getAsLong() + drainNanos);
     }
     return request;

@@ -91,8 +91,12 @@ public final class RecoveryWatch {
     return last.nodes();
   }
 
-  /** Records the last observation as the end of a wait, for which these nodes were restarted. */
-  void record(List<String> restarted) {
-    journal.add(new RecoveryCheck(last.healedNanos(), restarted, last.nodes()));
+  /** The last observation as the end of a wait, for which these nodes were restarted. */
+  RecoveryCheck endOfWait(List<String> restarted) {
+    return new RecoveryCheck(last.healedNanos(), restarted, last.nodes());
+  }
+
+  void record(List<RecoveryCheck> checks) {
+    journal.addAll(checks);
   }
 }

@@ -2,6 +2,7 @@ package ariadne.chaos.cluster;
 
 import ariadne.chaos.evidence.NodeCheck;
 import ariadne.chaos.evidence.NodeRun;
+import ariadne.chaos.evidence.RecoveryCheck;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.plan.TestSpec;
@@ -114,13 +115,14 @@ public final class Supervisor {
     long patience =
         Math.max(HUNT_PATIENCE_NANOS, 2_000_000 * plan.program().timing().activeMaxMillis());
     await(watch, plan.restartsEarly() ? clock.getAsLong() + patience : Long.MAX_VALUE, nodes);
-    watch.record(List.of());
+    watch.record(List.of(watch.endOfWait(List.of())));
     return watch.health();
   }
 
   /** Restarts once each node that runs and has not recovered, and then those that it may need. */
   public void restartStuckNodes(RecoveryWatch watch) throws InterruptedException {
     List<String> restarted = new ArrayList<>();
+    List<RecoveryCheck> checks = new ArrayList<>();
     for (List<String> stuck = untried(watch, restarted);
         !stuck.isEmpty();
         stuck = untried(watch, restarted)) {
@@ -132,8 +134,9 @@ public final class Supervisor {
       stuck.forEach(lab::start);
       restarted.addAll(stuck);
       await(watch, Long.MAX_VALUE, lab.nodes());
-      watch.record(stuck);
+      checks.add(watch.endOfWait(stuck));
     }
+    watch.record(checks); // If Ctrl-C prevents one of the restarts, the others prove nothing.
   }
 
   private static List<String> untried(RecoveryWatch watch, List<String> restarted) {

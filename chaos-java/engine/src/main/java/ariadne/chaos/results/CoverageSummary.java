@@ -27,7 +27,9 @@ record CoverageSummary(RequestCoverage coverage, RecoveryEvidence recovery, Cont
         && !isInVerdict.test(ObstacleKind.NO_REQUESTS)) {
       warnings.add(ReportFormatter.listed(idle) + " got no request during the workload");
     }
-    if (coverage.keys().unread() > 0 && !isInVerdict.test(ObstacleKind.UNREAD_KEYS)) {
+    if (coverage.keys().unread() > 0
+        && !isInVerdict.test(ObstacleKind.UNREAD_KEYS)
+        && !isInVerdict.test(ObstacleKind.INTERRUPTED)) {
       warnings.add(
           "no node answered the final read of "
               + keys(coverage.keys().unread())

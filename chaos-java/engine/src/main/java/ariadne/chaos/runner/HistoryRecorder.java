@@ -34,6 +34,7 @@ final class HistoryRecorder {
   private final AtomicLong bytes = new AtomicLong();
   private final AtomicLong successes = new AtomicLong();
   private volatile boolean stopped;
+  private volatile boolean takesFinalReads = true;
   private volatile BadAnswer badAnswer;
   private volatile BiConsumer<Op, Op> writeListener = (invocation, completion) -> {};
 
@@ -60,6 +61,15 @@ final class HistoryRecorder {
   /** Ends the test before its time limit: no operation may start any more. */
   void stop() {
     stopped = true;
+  }
+
+  /** Tells the readers to send no further final read. */
+  void stopFinalReads() {
+    takesFinalReads = false;
+  }
+
+  boolean takesFinalReads() {
+    return takesFinalReads;
   }
 
   /** Ends the test without a verdict. */

@@ -15,6 +15,7 @@ import ariadne.chaos.lab.LabException;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.workload.Workload;
+import java.util.concurrent.CancellationException;
 
 /**
  * The parts of a round that its phases share. A phase learns what another has seen only from the
@@ -62,6 +63,10 @@ record RunningRound(
       JvmExit.blockIfBegun();
       event("the lab failed; checking what was recorded: " + e.getMessage());
       journal.add(new LabFailure(String.valueOf(e.getMessage())));
+    } catch (CancellationException e) {
+      if (!areChecksCancelled()) {
+        throw e;
+      }
     }
   }
 
@@ -80,6 +85,11 @@ record RunningRound(
 
   boolean isInterrupted() {
     return journal.has(Interruption.class);
+  }
+
+  /** Whether Ctrl-C came after the workload, and so ended the checks that follow it. */
+  boolean areChecksCancelled() {
+    return serving.prober().isCancelled();
   }
 
   /** After Ctrl-C nobody waits, and a lab that has failed may have kept the nodes down. */

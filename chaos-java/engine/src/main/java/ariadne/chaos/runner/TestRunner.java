@@ -1,6 +1,7 @@
 package ariadne.chaos.runner;
 
 import ariadne.chaos.analysis.CoverageGoal;
+import ariadne.chaos.analysis.FinalReadPhase;
 import ariadne.chaos.analysis.JournalEntries.DivergenceAlarm;
 import ariadne.chaos.analysis.JournalEntries.Interruption;
 import ariadne.chaos.analysis.JournalEntries.PhaseStart;
@@ -11,6 +12,8 @@ import ariadne.chaos.cluster.ClusterUnderTest;
 import ariadne.chaos.cluster.NodeProber;
 import ariadne.chaos.cluster.ServingCluster;
 import ariadne.chaos.cluster.Supervisor;
+import ariadne.chaos.evidence.Obstacle;
+import ariadne.chaos.evidence.Obstacle.ObstacleKind;
 import ariadne.chaos.evidence.RequestPurpose;
 import ariadne.chaos.evidence.RoundJournal;
 import ariadne.chaos.lab.FaultyDisks;
@@ -40,6 +43,9 @@ final class TestRunner {
   private final NemesisRecorder nemesis;
   private final RoundObserver observer;
   private final RecoveryPhases recovery;
+
+  /** Whether one of the phases after the workload is running. */
+  private volatile boolean isChecking;
 
   TestRunner(RunningRound round, NodeOperator operator, RoundRuns runs, List<LogCopier> copiers) {
     this.round = round;
@@ -97,7 +103,8 @@ final class TestRunner {
   private boolean goesOn() {
     return plan.rate() > 0
         && !journal.has(DivergenceAlarm.class)
-        && (!round.workloadEnd().isEarly() || round.workload().needsFinalReads());
+        && (!(round.workloadEnd().isEarly() || round.areChecksCancelled())
+            || round.workload().needsFinalReads());
   }
 
   private boolean mayProbe() {
@@ -129,6 +136,15 @@ final class TestRunner {
         journal.add(new PhaseStart(phase.name(), round.clock().getAsLong()));
         round.attempt(phase.step());
       }
+      isChecking = true; // The workload is the first phase.
+    }
+    isChecking = false;
+    if (round.areChecksCancelled()) {
+      journal.add(
+          new Obstacle(ObstacleKind.INTERRUPTED, "Ctrl-C ended the checks after the workload"));
+      if (!journal.has(FinalReadPhase.class)) {
+        journal.add(FinalReadPhase.SKIPPED);
+      }
     }
     round.serving().prober().close();
     return record();
@@ -149,12 +165,7 @@ final class TestRunner {
       KeyProbes.calibrate(round, workload);
     }
     round.workload().setUp(nodes.size(), node -> setUpClient(nodes.get(node)));
-    InterruptHandler.onFirst(
-        () -> {
-          journal.add(new Interruption(round.clock().getAsLong()));
-          round.recorder().stop();
-          round.event("Ctrl-C: checking what was recorded so far; press it again to quit");
-        });
+    InterruptHandler.onFirst(this::interrupt);
     // Most databases have had some time before their power fails.
     if (round.lab() instanceof FaultyDisks disks) {
       disks.syncDisks(!NemesisRecorder.schedule(plan, round.lab().nodes()).needsYoungDisks());
@@ -162,6 +173,19 @@ final class TestRunner {
     if (round.number() > 0) {
       cluster.prepareRound();
     }
+  }
+
+  /** Ends the workload, or else the probes and the final reads that the checker can do without. */
+  private void interrupt() {
+    if (isChecking) {
+      round.serving().prober().cancel();
+      if (!round.workload().needsFinalReads()) {
+        round.recorder().stopFinalReads();
+      }
+    }
+    journal.add(new Interruption(round.clock().getAsLong()));
+    round.recorder().stop();
+    round.event("Ctrl-C: checking what was recorded so far; press it again to quit");
   }
 
   private Database setUpClient(String node) {
@@ -195,7 +219,9 @@ final class TestRunner {
   private void finalReads() throws InterruptedException {
     List<String> all = round.serving().clientNodes();
     List<String> nodes = all.stream().filter(recovery.readableNodes()).toList();
-    journal.add(round.reads().run(all, nodes::contains, !round.isInterrupted()));
+    FinalReadPhase reads = round.reads().run(all, nodes::contains, !round.isInterrupted());
+    // An incomplete set of final reads proves no loss.
+    journal.add(round.recorder().takesFinalReads() ? reads : FinalReadPhase.SKIPPED);
     if (round.serving().hasLocalReads()
         && round.workload().model().hasRegistersOrSets()
         && !round.isInterrupted()

@@ -21,6 +21,7 @@ import ariadne.chaos.workload.Workloads;
 import ariadne.faults.FaultKind;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BinaryOperator;
@@ -114,6 +115,23 @@ final class SupervisorTest {
 
   private static List<String> failing(ClusterHealth health) {
     return health.failures().stream().map(it -> it.node() + " " + it.symptom()).sorted().toList();
+  }
+
+  @Test
+  void aCancelledWaitEndsAtOnceAndIsNoEvidence() throws Exception {
+    calibrate(true);
+    long sinceNanos = clock.getAsLong();
+    nodes =
+        (node, operation) -> {
+          prober.cancel();
+          return "no leader";
+        };
+    RecoveryWatch watch = watch();
+
+    assertThatThrownBy(() -> supervisor(TestFixture.PLAN).awaitRecovery(watch))
+        .isInstanceOf(CancellationException.class);
+    assertThat(clock.getAsLong() - sinceNanos).isLessThan(SECOND);
+    assertThat(journal.has(RecoveryCheck.class)).isFalse();
   }
 
   @Test

@@ -118,6 +118,17 @@ final class OneOutcomeTest {
         .doesNotContain("add --may-lag");
   }
 
+  @Test
+  void oneInterruptEndsTheChecksAndKeepsTheHistory() throws Exception {
+    startPlain("test --nodes=1 --nemesis=none --time-limit=1 --may-lag=600");
+    signalWhen("INT", () -> read("terminal").contains("reading once more"));
+
+    assertThat(process.waitFor()).isEqualTo(2);
+    assertThat(read("terminal")).contains("Ctrl-C ended the checks after the workload");
+    assertThat(read("store/latest/history.edn")).contains(":ok");
+    assertThat(analyze(place.resolve("store/latest"))).isEqualTo(2);
+  }
+
   @ParameterizedTest
   @CsvSource({"INT, 2, interrupted", "TERM, 143, signal ended the run"})
   void aCancelledTestDoesNotPass(String signal, int exitCode, String reason) throws Exception {
