@@ -57,7 +57,7 @@ record ResultsMap(JudgedTest judged, TestSummary summary) {
             .with("coverage", toEdn(recorded.coverage()))
             .with("crashes", crashes)
             .with("oddities", judged.analysis().anomalies())
-            .with("longest-silence-nanos", judged.test().unavailable().lengthNanos())
+            .with("longest-silence-nanos", judged.test().outageNanos())
             .with("unforced", unsynced.stream().map(ResultsMap::unsynced).toList())
             .with("events", new EventCoverage(recorded.cluster().events()).toEdn())
             .with("missed-events", recorded.nemesis().missedEvents())

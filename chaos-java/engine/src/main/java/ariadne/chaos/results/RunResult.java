@@ -258,13 +258,14 @@ public record RunResult(
         faults.merge(fault.text("kind"), 1, Integer::sum);
       }
     }
+    EdnMap exercised = results.nested("exercised");
     return new TestCoverage(
         faults,
         List.copyOf(ineffective),
         results.texts("missed-events").size(),
         results.nested("stats").number("ok-count"),
-        results.nested("exercised").decimal("served-share"),
-        results.nested("exercised").text("words"));
+        exercised.decimal(exercised.has("available-share") ? "available-share" : "served-share"),
+        exercised.text("words"));
   }
 
   /** Earlier releases stored the text of the verdict only as the summary. */

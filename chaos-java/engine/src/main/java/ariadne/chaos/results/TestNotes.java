@@ -15,6 +15,7 @@ import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.RunNote;
 import ariadne.chaos.report.RunNote.NotePriority;
 import ariadne.chaos.report.Silence;
+import ariadne.chaos.report.TestRecord;
 import ariadne.chaos.service.LastAnswers;
 import ariadne.chaos.verdict.FindingType.FindingKind;
 import ariadne.checker.CheckerRemark;
@@ -86,7 +87,9 @@ record TestNotes(JudgedTest result, TestSummary summary) {
     notes.add(statistic("late", faults.lateMessages(), NotePriority.LOW));
     notes.add(statistic("freezes", faults.freezes(), NotePriority.VERBOSE));
     notes.add(statistic("exercised", exercise.events(), NotePriority.VERBOSE));
-    String longest = ReportFormatter.time(result.test().unavailable().lengthNanos(), 1);
+    TestRecord test = result.test();
+    String longest =
+        test.outageLabel() + " " + ReportFormatter.time(test.outageNanos(), 1) + test.outageEnd();
     String resolution =
         exercise.resolutionNanos() == 0
             ? ""
@@ -96,9 +99,8 @@ record TestNotes(JudgedTest result, TestSummary summary) {
             ? NoteKind.EVIDENCE
             : NoteKind.STATISTIC;
     if (result.plan().rate() > 0) {
-      notes.add(
-          ofAvailability.note(
-              "available", exercise.served() + "; longest outage " + longest + resolution));
+      notes.add(ofAvailability.note("available", exercise.served() + "; " + longest + resolution));
+      notes.add(ofAvailability.note("gap", test.longerGap()).with(NotePriority.HIGH));
     }
     List<String> outages = exercise.silences().stream().map(Silence::detail).toList();
     notes.add(ofAvailability.note("outages", String.join("; ", outages)).with(NotePriority.LOW));

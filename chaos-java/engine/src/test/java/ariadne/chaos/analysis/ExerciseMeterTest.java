@@ -7,6 +7,8 @@ import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.Silence;
+import ariadne.chaos.report.TestRecord;
+import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.service.ExerciseMeter;
 import ariadne.chaos.service.LabDelays;
 import ariadne.chaos.service.QuorumTimes;
@@ -15,6 +17,7 @@ import ariadne.chaos.service.TimeScale;
 import ariadne.chaos.verdict.Contract;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.history.Op;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -217,6 +220,61 @@ final class ExerciseMeterTest {
     assertThat(measured("").availableShare()).isEqualTo(0.9);
     assertThat(measured("").possibleServedShare()).hasValue(0.9);
     assertThat(measured("").servedShare()).isEqualTo(0.45);
+  }
+
+  /** Clients that reconnect after each failure have no request in flight for half of the time. */
+  @Test
+  void aGapThatIsLongerThanItsOutageIsNamed() {
+    writes(0, 4_000, 100);
+    for (int millis = 4_000; millis < 12_000; millis += 1_000) {
+      calls("write", millis + 500, millis + 1_000, this::unanswered);
+    }
+    writes(12_000, 20_000, 100);
+
+    TestRecord test = recordOf(measured(""));
+    assertThat(test.outageNanos()).isEqualTo(4_003 * MILLI);
+    assertThat(test.unavailable()).isEqualTo(new TimeSpan(4_500 * MILLI, 12_003 * MILLI));
+    assertThat(test.longerGap()).startsWith("no operation succeeded for 7.5 s from 4.5 s;");
+    assertThat(test.outageEnd()).isEmpty();
+  }
+
+  @Test
+  void anOutageThatTheWorkloadEndsIsOpen() {
+    writes(0, 16_000, 100);
+    calls("write", 16_000, 20_000, this::unanswered);
+
+    assertThat(recordOf(measured("")).outageEnd()).contains("still open");
+    assertThat(recordOf(measured("")).longerGap()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5010, 387", "5450, 1030", "5001, 990", "5300, 3410"})
+  void availabilityIsTheTimeOutsideTheOutage(long startMillis, long lengthMillis) {
+    writes(0, startMillis - 3, 10);
+    add("write", startMillis, startMillis + lengthMillis);
+    writes(startMillis + lengthMillis, 20_000, 10);
+
+    TestRecord test = recordOf(measured(""));
+    assertThat(test.outageLabel()).isEqualTo("longest outage");
+    assertThat(test.outageNanos()).isEqualTo(lengthMillis * MILLI);
+    assertThat(test.exercise().availableShare()).isCloseTo(1 - lengthMillis / 2e4, within(1e-4));
+  }
+
+  @Test
+  void aBriefGapIsNoOutage() {
+    writes(0, 5_000, 100);
+    add("write", 5_000, 5_200);
+    writes(5_200, 20_000, 100);
+
+    assertThat(measured("").availableShare()).isEqualTo(1);
+    assertThat(recordOf(measured("")).outageLabel()).isEqualTo("longest gap");
+  }
+
+  private static TestRecord recordOf(Exercise it) {
+    long nanos = SECONDS * 1000 * MILLI;
+    TimeSpan outage = it.longestOutage().span();
+    return new TestRecord(
+        Instant.EPOCH, nanos, "", NODES, List.of(), List.of(), List.of(), List.of(), outage, it);
   }
 
   @Test

@@ -279,6 +279,7 @@ final class TestIncidentsTest {
         List.of(),
         0,
         outage,
+        outage.span(),
         0,
         Optional.empty(),
         0);

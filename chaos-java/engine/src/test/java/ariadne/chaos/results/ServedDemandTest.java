@@ -76,7 +76,7 @@ final class ServedDemandTest {
     assertThat(exercised.get(Keyword.of("silences")).toString()).contains(SILENCE);
     assertThat(directory.file("index.html"))
         .content()
-        .contains("Served too little", "--served requires 90 %", "no write succeeded, from ");
+        .contains("Served too little", "--served requires 90 %", "longest outage, from ", SILENCE);
   }
 
   private String printed(TestFixture run, Contract served) {

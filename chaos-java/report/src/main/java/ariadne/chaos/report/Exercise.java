@@ -23,8 +23,10 @@ import java.util.StringJoiner;
  * @param possibleServedShare of the half-seconds in which a majority was there and had been given
  *     time to start, those in which no kind of operation was silent; empty if there were none
  * @param silences the longest one of each kind of operation, if it was long; the longest first
- * @param availableShare as {@code servedShare}, but of the half-seconds with a request in flight
+ * @param availableShare of the time with a request in flight, that outside all outages and outside
+ *     the half-seconds without an answer. Below 1, it leaves room for the longest outage
  * @param longestOutage of any kind of operation, with or without a quorum
+ * @param longestGap the longest time from a request until any answer, whatever the cause
  * @param resolutionNanos a shorter outage may have gone unnoticed; 0 if that is not known
  * @param keyOutage present if some keys were unavailable for long while others were not
  * @param doubtfulShare by which {@code possibleServedShare} may be too low, if answers were rare
@@ -41,6 +43,7 @@ public record Exercise(
     List<Silence> silences,
     double availableShare,
     Silence longestOutage,
+    TimeSpan longestGap,
     long resolutionNanos,
     Optional<KeyOutage> keyOutage,
     double doubtfulShare) {
@@ -86,6 +89,7 @@ public record Exercise(
         silences,
         servedShare,
         silences.isEmpty() ? Silence.NONE : silences.getFirst(),
+        Silence.NONE.span(),
         0,
         Optional.empty(),
         0);
@@ -157,7 +161,7 @@ public record Exercise(
   }
 
   /** Less than all is never rounded to 100 %. */
-  static String percent(double share) {
+  public static String percent(double share) {
     return String.format(
         Locale.ROOT, "%.0f %%", share < 1 ? Math.min(99, 100 * share) : 100 * share);
   }

@@ -26,6 +26,7 @@ final class PageData {
     tree.put("clients", page.title().clients());
     tree.put("nodes", page.test().nodes());
     tree.put("unavailable", span(page.test().unavailable()));
+    tree.put("outage", page.test().outageNanos() / 1000);
     tree.put("points", columns.of(points.stream().map(PointThinning.Point::operation).toList()));
     tree.put("represents", points.stream().mapToInt(PointThinning.Point::represents).toArray());
     tree.put("allPoints", operations.stream().filter(OperationSpan::returned).count());

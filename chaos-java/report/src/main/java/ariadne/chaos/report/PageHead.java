@@ -62,7 +62,7 @@ final class PageHead {
     if (exercise.isMeasured()) {
       tile(tiles, Exercise.percent(exercise.availableShare()), "", "of the time available");
     }
-    silence(tiles, page.test());
+    outages(tiles, page.test());
     List<FaultRecord> real =
         page.test().faults().stream().filter(it -> it.notReal().isEmpty()).toList();
     int idle = page.test().faults().size() - real.size();
@@ -101,32 +101,16 @@ final class PageHead {
     }
   }
 
-  /** The longest time without an answer to any operation, or to one kind if that is longer. */
-  private static void silence(StringBuilder tiles, TestRecord test) {
-    TimeSpan unavailable = test.unavailable();
-    List<Silence> silences = test.exercise().silences();
-    if (silences.isEmpty()) {
-      tile(
-          tiles,
-          ReportFormatter.duration(unavailable.lengthNanos()),
-          "",
-          "longest outage"
-              + (unavailable.lengthNanos() > 0
-                  ? ", from " + ReportFormatter.time(unavailable.startNanos(), 1)
-                  : ""));
-      return;
-    }
-    Silence longest = silences.getFirst();
+  /** The longest outage, and the long ones of single kinds of operation. */
+  private static void outages(StringBuilder tiles, TestRecord test) {
     StringJoiner text = new StringJoiner("; ");
-    text.add(
-        "no "
-            + longest.kind()
-            + " succeeded, from "
-            + ReportFormatter.time(longest.startNanos(), 1)
-            + "; a quorum existed for "
-            + ReportFormatter.duration(longest.majorityNanos()));
-    silences.stream().skip(1).forEach(silence -> text.add("no " + silence.detail()));
-    tile(tiles, ReportFormatter.duration(longest.lengthNanos()), "", html(text.toString()));
+    String start = ", from " + ReportFormatter.time(test.unavailable().startNanos(), 1);
+    text.add(test.outageLabel() + (test.outageNanos() > 0 ? start + test.outageEnd() : ""));
+    test.exercise().silences().forEach(it -> text.add(it.words()));
+    if (!test.longerGap().isEmpty()) {
+      text.add(test.longerGap());
+    }
+    tile(tiles, ReportFormatter.duration(test.outageNanos()), "", html(text.toString()));
   }
 
   private static void tile(StringBuilder out, String value, String outcome, String text) {

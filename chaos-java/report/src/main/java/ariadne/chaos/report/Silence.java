@@ -7,13 +7,20 @@ import java.util.Locale;
  *
  * @param kind of the operations, as a noun: {@code write}
  * @param startNanos of the test
+ * @param lengthNanos excludes the time in which the lab stalled or had no request in flight
  * @param majorityNanos for how much of it a quorum existed
  */
-public record Silence(String kind, long startNanos, long lengthNanos, long majorityNanos) {
+public record Silence(
+    String kind, long startNanos, long endNanos, long lengthNanos, long majorityNanos) {
   public static final Silence NONE = new Silence("operation", 0, 0, 0);
 
+  /** A silence of which all time counts. */
+  public Silence(String kind, long startNanos, long lengthNanos, long majorityNanos) {
+    this(kind, startNanos, startNanos + lengthNanos, lengthNanos, majorityNanos);
+  }
+
   public TimeSpan span() {
-    return new TimeSpan(startNanos, startNanos + lengthNanos);
+    return new TimeSpan(startNanos, endNanos);
   }
 
   /** {@code no write succeeded for 55 s, though a majority ran and reached each other}. */

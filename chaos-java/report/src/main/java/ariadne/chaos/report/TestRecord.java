@@ -16,7 +16,7 @@ import java.util.Objects;
  * @param leaders in the order of time; empty if they are not known
  * @param samples of all nodes, ordered by time
  * @param finalStates of the nodes at the end
- * @param unavailable the longest outage
+ * @param unavailable from the start of the longest outage to its end
  * @param exercise how much was served, and what the faults met
  */
 public record TestRecord(
@@ -30,6 +30,8 @@ public record TestRecord(
     List<NodeState> finalStates,
     TimeSpan unavailable,
     Exercise exercise) {
+  private static final long NOTABLE_NANOS = 500_000_000;
+
   public TestRecord {
     Objects.requireNonNull(start);
     Objects.requireNonNull(lab);
@@ -40,6 +42,36 @@ public record TestRecord(
     finalStates = List.copyOf(finalStates);
     Objects.requireNonNull(unavailable);
     Objects.requireNonNull(exercise);
+  }
+
+  /** The length of the longest outage, without the time that is not charged to the database. */
+  public long outageNanos() {
+    Silence longest = exercise.longestOutage();
+    return longest.span().equals(unavailable) ? longest.lengthNanos() : unavailable.lengthNanos();
+  }
+
+  /** The name of {@link #outageNanos}. A gap that costs no availability is not an outage. */
+  public String outageLabel() {
+    return exercise.availableShare() == 1 ? "longest gap" : "longest outage";
+  }
+
+  /** A clause, with its comma, if the longest outage may have gone on; else empty. */
+  public String outageEnd() {
+    return exercise.availableShare() < 1 && unavailable.endNanos() >= workedNanos
+        ? ", still open when the workload ended"
+        : "";
+  }
+
+  /** A clause if nothing succeeded for much longer than the longest outage; else empty. */
+  public String longerGap() {
+    TimeSpan gap = exercise.longestGap();
+    return gap.lengthNanos() < outageNanos() + NOTABLE_NANOS
+        ? ""
+        : ("no operation succeeded for %s from %s; an outage excludes the time in which the lab"
+                + " stalled, sent nothing, or asked no node that was serving")
+            .formatted(
+                ReportFormatter.time(gap.lengthNanos(), 1),
+                ReportFormatter.time(gap.startNanos(), 1));
   }
 
   public TestRecord withFaults(List<FaultRecord> others) {

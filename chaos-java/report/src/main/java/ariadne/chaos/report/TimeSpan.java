@@ -1,5 +1,10 @@
 package ariadne.chaos.report;
 
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
 /** A part of the test. */
 public record TimeSpan(long startNanos, long endNanos) {
   public TimeSpan {
@@ -7,6 +12,17 @@ public record TimeSpan(long startNanos, long endNanos) {
       throw new IllegalArgumentException(
           "a span ends before it starts: " + startNanos + " to " + endNanos);
     }
+  }
+
+  /** The times that these spans cover, in order and without overlaps. */
+  public static List<TimeSpan> merged(Stream<TimeSpan> spans) {
+    List<TimeSpan> merged = new ArrayList<>();
+    for (TimeSpan span : spans.sorted(Comparator.comparingLong(TimeSpan::startNanos)).toList()) {
+      boolean overlaps = !merged.isEmpty() && span.startNanos <= merged.getLast().endNanos;
+      TimeSpan first = overlaps ? merged.removeLast() : span;
+      merged.add(new TimeSpan(first.startNanos, Math.max(first.endNanos, span.endNanos)));
+    }
+    return merged;
   }
 
   public long lengthNanos() {

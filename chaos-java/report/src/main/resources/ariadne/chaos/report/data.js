@@ -37,6 +37,7 @@ const Data = (() => {
     end: seconds(raw.end),
     nodes: raw.nodes,
     unavailable: spans([raw.unavailable])[0],
+    outage: seconds(raw.outage),
     points,
     allPoints: raw.allPoints,
     windows,

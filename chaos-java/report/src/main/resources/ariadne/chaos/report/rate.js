@@ -44,7 +44,9 @@
     if (end - start < Data.end / 300 || end < from || start > to) return;
     g.append("path").attr("class", "unavailable")
       .attr("d", `M${x(start)},${y - 4}v8M${x(start)},${y}H${x(end)}M${x(end)},${y - 4}v8`);
-    const duration = Format.latency((end - start) * 1000);
+    // The outage excludes the time in which the lab stalled or sent nothing.
+    const duration = Format.latency(Data.outage * 1000)
+      + (Data.outage < 0.9 * (end - start) ? ` of ${Format.latency((end - start) * 1000)}` : "");
     const text = g.append("text").attr("class", "halo ink").attr("y", y - 7)
       .attr("text-anchor", "middle");
     const room = () => text.node().getComputedTextLength();

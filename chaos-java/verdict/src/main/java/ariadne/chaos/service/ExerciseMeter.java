@@ -22,6 +22,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Measures what a test exercised until its clients stopped, in windows of half a second or more.
@@ -93,9 +94,9 @@ public final class ExerciseMeter {
     BitSet withQuorum = windowsOutside(quorum.withoutQuorum());
     List<Outage> all = outages.until(workedNanos);
     all.forEach(outage -> silent.or(windowsOf(outage)));
+    Silence longest = longest(all, withQuorum);
+    double availableShare = availableShare(all, longest);
     served.andNot(silent);
-    BitSet measured = windowsOutside(List.of());
-    measured.or(served); // A window with an answer counts even if the lab stalled in it.
     BitSet available = without(judged, silent);
     return new Exercise(
         (double) served.cardinality()
@@ -110,17 +111,59 @@ public final class ExerciseMeter {
             ? OptionalDouble.empty()
             : OptionalDouble.of((double) available.cardinality() / judged.cardinality()),
         longestOfEachKind(all, judged, withQuorum),
-        (double) served.cardinality() / Math.max(1, measured.cardinality()),
-        all.stream()
-            .map(it -> silence(it, withQuorum))
-            .max(
-                Comparator.comparingLong(Silence::lengthNanos)
-                    .thenComparing(it -> !it.kind().equals(Outages.ANY_UPDATE)))
-            .orElseThrow(),
+        availableShare,
+        longest,
+        longestGap(requests),
         outages.resolutionNanos(Math.max(0, workedNanos - silent.cardinality() * windowNanos)),
         keyOutage(requests, available),
         (double) without(without(judged, certainWindows(all)), available).cardinality()
             / Math.max(1, judged.cardinality()));
+  }
+
+  private Silence longest(List<Outage> all, BitSet withQuorum) {
+    return all.stream()
+        .map(it -> silence(it, withQuorum))
+        .max(
+            Comparator.comparingLong(Silence::lengthNanos)
+                .thenComparing(it -> !it.kind().equals(Outages.ANY_UPDATE)))
+        .orElseThrow();
+  }
+
+  /** Uses the exact times of the outages. Whole windows would hide up to a second of each. */
+  private double availableShare(List<Outage> all, Silence longest) {
+    BitSet unanswered = without(windowsOutside(List.of()), served);
+    long lostNanos = countedNanos(unanswered, 0, workedNanos);
+    long totalNanos = lostNanos + countedNanos(served, 0, workedNanos);
+    Stream<TimeSpan> spans =
+        all.stream()
+            .filter(it -> outages.isLate(it.startNanos(), it.endNanos()))
+            .map(it -> new TimeSpan(it.startNanos(), it.endNanos()));
+    for (TimeSpan span : TimeSpan.merged(spans)) {
+      lostNanos += countedNanos(served, span.startNanos(), span.endNanos());
+    }
+    lostNanos = lostNanos == 0 ? 0 : Math.max(lostNanos, longest.lengthNanos());
+    return (double) Math.max(0, totalNanos - lostNanos) / Math.max(1, totalNanos);
+  }
+
+  /**
+   * @param requests in the order of their ends
+   */
+  private TimeSpan longestGap(List<RecordedRequest> requests) {
+    TimeSpan longest = new TimeSpan(0, 0);
+    long answeredNanos = 0;
+    long askedNanos = Long.MAX_VALUE;
+    for (RecordedRequest request : requests) {
+      askedNanos = Math.min(askedNanos, Math.max(answeredNanos, request.startNanos()));
+      long endNanos = Math.min(request.endNanos(), workedNanos);
+      if (endNanos - askedNanos > longest.lengthNanos()) {
+        longest = new TimeSpan(askedNanos, endNanos);
+      }
+      if (request.isAnswered()) {
+        answeredNanos = endNanos;
+        askedNanos = Long.MAX_VALUE;
+      }
+    }
+    return longest;
   }
 
   /** The windows that lie in an outage even if both of its ends are chance. */
@@ -218,19 +261,24 @@ public final class ExerciseMeter {
     return windows;
   }
 
-  /** Its length excludes the time in which the lab stalled or had no request in flight. */
   private Silence silence(Outage outage, BitSet withQuorum) {
-    long lengthNanos = 0;
-    for (int i = window(outage.startNanos()); i <= window(outage.endNanos()); i++) {
-      long from = Math.max(outage.startNanos(), i * windowNanos);
-      long to = Math.min(outage.endNanos(), (i + 1) * windowNanos);
-      lengthNanos += asked.get(i) ? to - from - delays.within(from, to) : 0;
-    }
     return new Silence(
         outage.kind(),
         outage.startNanos(),
-        lengthNanos,
+        outage.endNanos(),
+        countedNanos(asked, outage.startNanos(), outage.endNanos()),
         common(windowsOf(outage), withQuorum).cardinality() * windowNanos);
+  }
+
+  /** The part of a time that lies in these windows, and in which the lab did not stall. */
+  private long countedNanos(BitSet windows, long startNanos, long endNanos) {
+    long nanos = 0;
+    for (int i = window(startNanos); i <= window(endNanos); i++) {
+      long from = Math.max(startNanos, i * windowNanos);
+      long to = Math.min(endNanos, (i + 1) * windowNanos);
+      nanos += windows.get(i) ? to - from - delays.within(from, to) : 0;
+    }
+    return nanos;
   }
 
   private double shareOutside(List<TimeSpan> spans) {

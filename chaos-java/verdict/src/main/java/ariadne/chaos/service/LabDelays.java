@@ -42,14 +42,7 @@ public record LabDelays(List<TimeSpan> stalls, Optional<List<TimeSpan>> writePau
   public LabDelays includingPauses() {
     List<TimeSpan> all = new ArrayList<>(stalls);
     writePauses.ifPresent(all::addAll);
-    all.sort(Comparator.comparingLong(TimeSpan::startNanos));
-    List<TimeSpan> merged = new ArrayList<>();
-    for (TimeSpan span : all) {
-      boolean overlaps = !merged.isEmpty() && span.startNanos() <= merged.getLast().endNanos();
-      TimeSpan first = overlaps ? merged.removeLast() : span;
-      merged.add(new TimeSpan(first.startNanos(), Math.max(first.endNanos(), span.endNanos())));
-    }
-    return new LabDelays(merged);
+    return new LabDelays(TimeSpan.merged(all.stream()));
   }
 
   /** For how long the lab stalled between these times. */

@@ -293,7 +293,7 @@ public final class Outages {
   }
 
   /** Whether a wait is long enough to cost a window. */
-  private boolean isLate(long sinceNanos, long nanos) {
+  boolean isLate(long sinceNanos, long nanos) {
     return nanos - sinceNanos > windowNanos / 2;
   }
 
