@@ -2,9 +2,12 @@ package ariadne.checker;
 
 import ariadne.checker.CheckerRemark.RemarkKind;
 import ariadne.checker.checks.ChainIntegrity;
+import ariadne.checker.edn.Edn;
 import ariadne.checker.model.Call;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Verdict;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -56,6 +59,20 @@ public record CheckerReport(
     return verdict instanceof Verdict.Invalid invalid
         ? Optional.of(invalid.counterexample())
         : Optional.empty();
+  }
+
+  /** The same report with the counterexample of this key, given as EDN, if that is invalid too. */
+  public CheckerReport startingWith(String key) {
+    List<KeyFailure> sorted = new ArrayList<>(failures);
+    sorted.sort(
+        Comparator.comparing(
+            it -> !(it.verdict() instanceof Verdict.Invalid && Edn.print(it.key()).equals(key))));
+    if (sorted.equals(failures) || !(linearizability instanceof Verdict.Invalid)) {
+      return this;
+    }
+    Verdict first = sorted.getFirst().verdict();
+    return new CheckerReport(
+        first, first, checks, List.copyOf(sorted), findings, lostWrites, stats, keyCount, orders);
   }
 
   /** The result of one check, by its name, such as {@link Checker#WITNESS}. */

@@ -36,6 +36,8 @@ public record ResultText(
    */
   public static final String MORE_MEMORY = "On the command line it gets more: ./ariadne check FILE";
 
+  private static final int MAX_KEYS = 10;
+
   /** All whole numbers below it are exact in floating point. */
   private static final long LARGEST_EXACT = 1L << 53;
 
@@ -65,6 +67,7 @@ public record ResultText(
   public static ResultText of(
       Verdict verdict, CheckerReport report, History history, Model model, boolean guessed) {
     List<String> notes = new ArrayList<>();
+    otherKeys(report).ifPresent(notes::add);
     if (verdict instanceof Verdict.Invalid invalid && readNil(invalid.counterexample())) {
       notes.add(
           "An absent key may be a lost write. If nil stands for an answer that is not known, as"
@@ -108,6 +111,19 @@ public record ResultText(
       case Verdict.Invalid invalid -> invalid.counterexample().sentence();
       case Verdict.Unknown unknown -> unknown.reason();
     };
+  }
+
+  private static Optional<String> otherKeys(CheckerReport report) {
+    List<String> keys =
+        report.failures().stream()
+            .filter(it -> it.verdict() instanceof Verdict.Invalid)
+            .map(it -> Edn.print(it.key()))
+            .distinct()
+            .skip(1)
+            .toList();
+    String named = String.join(", ", keys.subList(0, Math.min(keys.size(), MAX_KEYS)));
+    String more = keys.size() > MAX_KEYS ? " and " + (keys.size() - MAX_KEYS) + " more" : "";
+    return Optional.of("Other invalid keys: " + named + more + ".").filter(it -> !keys.isEmpty());
   }
 
   private static String counts(CheckerReport report, History history, Model model) {

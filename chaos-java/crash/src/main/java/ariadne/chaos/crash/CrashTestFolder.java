@@ -4,6 +4,7 @@ import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.lab.SystemTool;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.StoreDirectory;
+import ariadne.chaos.results.StoredTests;
 import ariadne.chaos.results.UnfinishedRun;
 import ariadne.chaos.results.VerdictPrinter;
 import ariadne.chaos.terminal.TestOutput;
@@ -21,6 +22,7 @@ import java.util.Map;
 public final class CrashTestFolder {
   private final CrashScope scope;
   private final boolean isMerged;
+  private final Path store;
   private final StoreDirectory stored;
 
   /** For the workers, and for the states of possible findings. It is deleted at the end. */
@@ -29,6 +31,7 @@ public final class CrashTestFolder {
   CrashTestFolder(Path store, CrashScope scope, boolean isMerged) throws IOException {
     this.isMerged = isMerged;
     this.scope = scope;
+    this.store = store;
     stored =
         StoreDirectory.create(
             store, "crash-test-" + scope.name(), LocalDateTime.now(ZoneId.systemDefault()));
@@ -73,6 +76,7 @@ public final class CrashTestFolder {
         new CrashSummary(scope, isMerged, minCoveragePercent, outcome, stored.path(), seconds)
             .write(output.notes());
     stored.publish();
+    StoredTests.updateIndex(store, output);
     new VerdictPrinter(output, /* isVerbose= */ true).print(result);
     return result;
   }
@@ -88,5 +92,6 @@ public final class CrashTestFolder {
     } else {
       StoreDirectory.maskSecrets(stored.path());
     }
+    StoredTests.updateIndex(store, output);
   }
 }

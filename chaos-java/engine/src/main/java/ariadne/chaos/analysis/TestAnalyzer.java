@@ -49,6 +49,11 @@ public final class TestAnalyzer {
           : new Verdict.Invalid(Counterexample.ofNodes(anomalies.getFirst()));
     }
 
+    /** See {@link CheckerReport#startingWith}. */
+    public Analysis startingWith(String key) {
+      return new Analysis(history, report.startingWith(key), anomalies, indeterminateInChain);
+    }
+
     /**
      * The same, with an anomaly if the positions in the responses do not explain them. A history
      * that no order explains has a better proof already.

@@ -12,6 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.regex.Pattern;
 
 /**
@@ -137,6 +138,15 @@ public record StoreDirectory(Path path) {
     } catch (IOException | UnsupportedOperationException e) {
       Files.deleteIfExists(draft);
       throw new IOException("can't create the link " + link, e);
+    }
+  }
+
+  /** The local time in the directory's name, in ISO format; empty if it was renamed. */
+  String start() {
+    try {
+      return LocalDateTime.parse(path.getFileName().toString(), TIME).toString();
+    } catch (DateTimeParseException e) {
+      return "";
     }
   }
 

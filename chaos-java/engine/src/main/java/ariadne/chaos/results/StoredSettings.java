@@ -58,6 +58,11 @@ public record StoredSettings(
         test.isTrue("spare-majority"));
   }
 
+  /** The value of {@code --pace}; empty if the test stored no options. */
+  String pace() {
+    return options.replaceFirst("(?s)(?:.*?--pace (\\w+))?.*", "$1");
+  }
+
   /** Up to 0.8.0, a test left out the pace if the number of digits of its seed implied it. */
   private static String withPace(String options, long seed) {
     if (options.isEmpty() || ShellQuotes.split(options).contains("--pace")) {

@@ -10,7 +10,8 @@ import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.lab.LabFactory;
 import ariadne.chaos.page.CheckFile;
 import ariadne.chaos.plan.TestSpec;
-import ariadne.chaos.report.HuntFigures;
+import ariadne.chaos.report.FileLink;
+import ariadne.chaos.report.FileList;
 import ariadne.chaos.report.RunNote;
 import ariadne.chaos.report.RunReport;
 import ariadne.checker.CheckSettings;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.LocalDateTime;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.IORunnable;
@@ -130,10 +132,24 @@ public record TestFiles(TestSpec plan, StoreDirectory store) {
     Files.deleteIfExists(store.file("check.html"));
     write(UnfinishedRun.edn(result), result);
     try {
-      result.writeReport("test", HuntFigures.NONE);
+      result.writeReport(plan.testName(), new FileList(evidence()));
     } catch (IOException e) {
       Files.deleteIfExists(store.file(RunReport.PAGE)); // The journal needs the room more.
     }
+  }
+
+  /** The history and the logs that a run has left. */
+  private List<FileLink> evidence() {
+    String[] names = Objects.requireNonNullElse(store.path().toFile().list(), new String[0]);
+    Stream<String> logs =
+        Stream.of(names)
+            .sorted()
+            .flatMap(
+                it -> Stream.of("node", "setup", "client").map(log -> it + "/" + log + ".log"));
+    return Stream.concat(logs, Stream.of(JournalFile.HISTORY, StoredSettings.FILE))
+        .filter(it -> store.file(it).toFile().length() > 0)
+        .map(it -> new FileLink(it, ""))
+        .toList();
   }
 
   /** Adds a line about a round to {@link #ROUNDS}. */
@@ -153,6 +169,7 @@ public record TestFiles(TestSpec plan, StoreDirectory store) {
     CheckFile.write(
         store.file("check.html"),
         CheckFile.fits(history) ? history : null,
-        new CheckSettings(model.label(), null, false, hasLevel ? plan.level().label() : null));
+        new CheckSettings(model.label(), null, false, hasLevel ? plan.level().label() : null),
+        StoredTests.reportedKey(store.path()));
   }
 }

@@ -122,6 +122,7 @@ public final class WholeTest {
     } finally {
       publish(store);
     }
+    StoredTests.updateIndex(plan.store(), output);
   }
 
   /** Judges the last round, and stores and prints the verdict. */
@@ -151,7 +152,7 @@ public final class WholeTest {
           files.addRound(judged, last.workloads(), output.notes());
           publish(store);
         });
-    writeIndex();
+    StoredTests.updateIndex(plan.store(), output);
     output.clear();
     printer.print(result);
     return result.validityDespite(recorded.failure());
@@ -170,15 +171,6 @@ public final class WholeTest {
   /** The folder of its files; null before they are complete. */
   public Path directory() {
     return directory;
-  }
-
-  /** What was found is written, and a store may have folders of others. */
-  private void writeIndex() {
-    try {
-      StoredTests.writeIndex(plan.store());
-    } catch (IOException | RuntimeException e) {
-      output.warn("the page of all tests can't be written: " + e.getMessage());
-    }
   }
 
   private static JudgedTest judge(TestRounds.RoundRecord round, Path directory) throws IOException {

@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -271,7 +272,39 @@ final class StoredFilesTest {
         .containsOnlyOnce("\"directory\":\"" + store.relativize(directory) + "\"")
         .contains(
             "\"verdict\":\"invalid\"", "\"database\":\"Ariadne\"", "returned 1; but process 0")
-        .doesNotContain("unfinished\"", "broken\"");
+        .contains("other/broken\"", "other/odd\"", "has no readable result")
+        .doesNotContain("unfinished\"");
+  }
+
+  @Test
+  void theIndexHasTheNumbersOfTheReport() throws Exception {
+    Path directory = write(TestFixture.valid());
+    Files.writeString(directory.resolve("rounds.edn"), "{:worked-nanos 2520000000}\n");
+    Path results = directory.resolve("results.edn");
+    Files.writeString(
+        results, Files.readString(results).replaceFirst("(:available-share) [0-9.]+", "$1 0.996"));
+    StoredTests.writeIndex(store);
+    assertThat(store.resolve("index.html"))
+        .content()
+        .contains("\"length\":\"2.52 s of ", "\"available\":\"99 %\"");
+  }
+
+  @Test
+  void aTestThatDidNotStartIsListedAndLinksItsLog() throws Exception {
+    StoreDirectory directory = new StoreDirectory(write(TestFixture.valid()));
+    Files.writeString(Files.createDirectories(directory.file("n1")).resolve("node.log"), "boom");
+    new TestFiles(TestFixture.PLAN, directory)
+        .writeBriefly(
+            UnfinishedRun.result(
+                "test", directory.path(), "n1 exited", List.of(), Optional.empty()));
+    StoredTests.writeIndex(store);
+    assertThat(store.resolve("index.html"))
+        .content()
+        .contains("\"verdict\":\"unknown\"", "\"figures\":null", "n1 exited");
+    assertThat(directory.file("index.html"))
+        .content()
+        .contains("<title>" + TestFixture.PLAN.testName(), "href=\"./n1/node.log\"")
+        .doesNotContain("Coverage");
   }
 
   @ParameterizedTest

@@ -2,6 +2,7 @@ package ariadne.chaos.cli;
 
 import ariadne.chaos.analysis.TestAnalyzer;
 import ariadne.chaos.page.CheckFile;
+import ariadne.chaos.results.StoredTests;
 import ariadne.checker.CheckOptions;
 import ariadne.checker.CheckSettings;
 import ariadne.checker.CheckerReport;
@@ -152,6 +153,9 @@ public final class CheckCommand implements Subcommand {
       History history = settings().asTold(read(found));
       checked = model(history);
       analysis = analyze(history, found, checked);
+      if (analysis.report().failures().size() > 1) {
+        analysis = analysis.startingWith(reportedKey(found));
+      }
       settings().requireOneReading(history, checked, analysis.report().linearizability());
       if (certificate != null) {
         writeCertificate(history, checked, analysis.report());
@@ -177,6 +181,11 @@ public final class CheckCommand implements Subcommand {
       print(analysis, checked);
     }
     return exitCode(analysis.verdict());
+  }
+
+  /** The history of a stored test is explained by the key that its report names. */
+  private static String reportedKey(Path history) {
+    return history == null ? "" : StoredTests.reportedKey(history.toAbsolutePath().getParent());
   }
 
   /** Reads standard input if there is no file. */
@@ -269,7 +278,7 @@ public final class CheckCommand implements Subcommand {
           "--page: " + page + " exists and is not a checker page; name another file");
     }
     try {
-      CheckFile.write(page, history, settings());
+      CheckFile.write(page, history, settings(), reportedKey(history));
     } catch (IOException e) {
       throw new BadInput("--page " + page + ": cannot write this file; does its folder exist?");
     }

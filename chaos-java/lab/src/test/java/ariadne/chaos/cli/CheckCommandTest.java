@@ -338,6 +338,26 @@ final class CheckCommandTest {
   }
 
   @Test
+  void theKeyOfAStoredTestsReportIsNamedFirst(@TempDir Path directory) throws Exception {
+    String lost =
+        """
+        {:process 0, :type :invoke, :f :write, :value [KEY 1]}
+        {:process 0, :type :ok, :f :write, :value [KEY 1]}
+        {:process 1, :type :invoke, :f :read, :value [KEY nil]}
+        {:process 1, :type :ok, :f :read, :value [KEY nil]}
+        """;
+    Path history = directory.resolve("history.edn");
+    Files.writeString(history, lost.replace("KEY", "33") + lost.replace("KEY", "6"));
+    assertThat(CommandOutput.of("check", history.toString()).out())
+        .contains("Other invalid keys: 6.");
+
+    Files.writeString(directory.resolve("results.edn"), "{:counterexample {:key 6}}");
+    CommandOutput output = CommandOutput.of("check", history.toString());
+    assertThat(output.out()).contains("Key 6: ", "Other invalid keys: 33.");
+    assertThat(output.exitCode()).isEqualTo(1);
+  }
+
+  @Test
   void theResultCanBePrintedAsEdn() throws Exception {
     CommandOutput output = CommandOutput.of("check", "--edn", sample("old-register.edn"));
     Map<?, ?> results = (Map<?, ?>) Edn.parse(output.out());

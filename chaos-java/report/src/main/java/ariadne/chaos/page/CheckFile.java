@@ -78,9 +78,11 @@ public final class CheckFile {
    *
    * @param history a file to put into it; null for none
    * @param settings how it is checked, unless people choose others in the page
+   * @param firstKey the key that the report of this history names, as EDN; may be empty
    */
-  public static void write(Path page, Path history, CheckSettings settings) throws IOException {
-    PageTemplate.write(page, of(history, settings));
+  public static void write(Path page, Path history, CheckSettings settings, String firstKey)
+      throws IOException {
+    PageTemplate.write(page, of(history, settings, firstKey));
     if (!isPossible()) {
       Files.writeString(
           Path.of(UNFINISHED),
@@ -111,7 +113,7 @@ public final class CheckFile {
     }
   }
 
-  static String of(Path history, CheckSettings settings) throws IOException {
+  static String of(Path history, CheckSettings settings, String firstKey) throws IOException {
     Map<String, String> parts = new LinkedHashMap<>();
     parts.put("style", PageTemplate.resources(STYLES));
     Stream<String> models = Arrays.stream(SequentialModel.values()).map(SequentialModel::label);
@@ -122,6 +124,7 @@ public final class CheckFile {
     parts.put("columns", field(settings.columns()));
     parts.put("statuses", field(settings.statuses()));
     parts.put("nil-unknown", settings.nilUnknown() ? " checked" : "");
+    parts.put("key", field(firstKey));
     parts.put("checker", checker());
     parts.put("name", history == null ? "" : PageTemplate.html(history.getFileName().toString()));
     if (history == null) {

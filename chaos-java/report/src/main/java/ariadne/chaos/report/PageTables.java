@@ -162,12 +162,12 @@ final class PageTables {
         .collect(Collectors.joining(" "));
   }
 
-  static String files(ReportData page) {
-    if (page.files().isEmpty()) {
+  static String files(List<FileLink> files) {
+    if (files.isEmpty()) {
       return "";
     }
     StringBuilder body = new StringBuilder("<ul class=\"files\">\n");
-    for (FileLink file : page.files()) {
+    for (FileLink file : files) {
       body.append(
           "<li><a href=\"%s\">%s</a> <span class=\"soft\">%s</span></li>%n"
               .formatted(

@@ -57,7 +57,7 @@ public final class ReportPage {
     parts.put("faults", PageTables.faults(page));
     parts.put("chains", PageTables.chains(page));
     parts.put("commands", PageTables.commands(page));
-    parts.put("files", PageTables.files(page));
+    parts.put("files", PageTables.files(page.files()));
     parts.put("version", ReportFormatter.html(page.title().version()));
     parts.put("data", PageJson.of(PageData.of(page)));
     parts.put("d3", d3());

@@ -22,7 +22,7 @@ public record RunReport(
   public static final String PAGE = "index.html";
 
   /** The end of the page, which the terminal omits. */
-  public sealed interface RunFigures permits CrashFigures, HuntFigures {
+  public sealed interface RunFigures permits CrashFigures, HuntFigures, FileList {
     /** Returns HTML. */
     String draw();
   }
@@ -40,7 +40,10 @@ public record RunReport(
     parts.put("style", PageTemplate.resources(List.of("colours.css", "page.css", "run.css")));
     parts.put("verdict", VerdictHead.verdict(verdict.withNotes(List.of()), subject, ""));
     parts.put("findings", findings.toString());
-    parts.put("coverage", RunNote.draw(verdict.brief().notes()));
+    String notes = RunNote.draw(verdict.brief().notes());
+    parts.put(
+        "coverage",
+        notes.isEmpty() ? "" : "<h2>Coverage</h2>\n<dl class=\"mechanisms\">\n" + notes + "</dl>");
     parts.put("figures", figures.draw());
     PageTemplate.write(directory.resolve(PAGE), PageTemplate.fill("run.html", parts));
   }

@@ -35,6 +35,8 @@ onmessage = ({ data: { bytes, name, settings } }) => {
   /** The last history. @type {{ name: string, content: Promise<ArrayBuffer> } | null} */
   let last = null;
   const title = document.title;
+  /** The history inside the page, if it has one. */
+  const own = element("history").textContent ? unpack("history") : null;
 
   /**
    * Unpacks what stands in the page as base64 of gzip.
@@ -99,7 +101,7 @@ onmessage = ({ data: { bytes, name, settings } }) => {
       worker ||= new Worker(address);
       worker.onmessage = event => show(name, JSON.parse(event.data));
       worker.onerror = event => show(name, { stopped: event.message || "no memory is left" });
-      worker.postMessage({ bytes, name, settings: settings() });
+      worker.postMessage({ bytes, name, settings: [...settings(), firstKey(content)] });
     } catch (e) {
       if (timer === mine) show(name, { stopped: String(e) });
     }
@@ -108,6 +110,12 @@ onmessage = ({ data: { bytes, name, settings } }) => {
   const settings = () => [element("model").value, element("initial").value,
     String(element("nil-unknown").checked), element("level").value, element("columns").value,
     element("statuses").value];
+
+  /**
+   * The page's own history is explained by the key that its report names.
+   * @param {Promise<ArrayBuffer>} content
+   */
+  const firstKey = content => content === own ? element("history").dataset.key : "";
 
   /**
    * The HTML comes from the checker, which escapes each text of the file.
@@ -171,7 +179,5 @@ onmessage = ({ data: { bytes, name, settings } }) => {
     else if (text) checkText(text, "this text");
   });
   addEventListener("resize", () => Counterexample.draw());
-  if (element("history").textContent) {
-    check(element("history").dataset.name, unpack("history"));
-  }
+  if (own) check(element("history").dataset.name, own);
 })();

@@ -2,9 +2,11 @@
 // Lists the tests of a store: sorts and filters them, tells what is new, and compares two.
 
 /**
- * @typedef {{directory: string, workload: string, database: string, start: string,
- *   verdict: string, faults: Record<string, number>, seconds: number, nodes: number, seed: string,
- *   operations: number, served: number, sentence: string}} Test
+ * @typedef {{faults: Record<string, number>, seconds: number, length: string, ok: number,
+ *   share: number, available: string}} Figures
+ * @typedef {{directory: string, page: string, workload: string, database: string, pace: string,
+ *   start: string, verdict: string, nodes: number, seed: string, figures: Figures | null,
+ *   sentence: string}} Test
  * @typedef {{title: string, text: (test: Test) => string, order?: (test: Test) => number,
  *   minor?: boolean}} Column
  */
@@ -21,24 +23,39 @@ const Store = (() => {
   const head = /** @type {HTMLElement} */ (document.querySelector(".tests thead tr"));
   const body = /** @type {HTMLElement} */ (document.querySelector(".tests tbody"));
 
-  /** @param {Test} test */
-  const faults = test =>
-    Object.entries(test.faults).map(([kind, count]) => `${kind} ${count}`).join(", ") || "none";
+  /**
+   * A column of numbers, which a test without a workload lacks.
+   * @param {string} title
+   * @param {(figures: Figures) => string} text
+   * @param {(figures: Figures) => number} order
+   * @returns {Column}
+   */
+  const figure = (title, text, order) => ({
+    title,
+    text: test => test.figures ? text(test.figures) : "–",
+    order: test => test.figures ? order(test.figures) : -1
+  });
 
   /** @type {Column[]} */
   const columns = [
     { title: "verdict", text: test => test.verdict },
     { title: "database", text: test => test.database },
     { title: "workload", text: test => test.workload, minor: true },
-    { title: "faults", text: faults,
-      order: test => Object.values(test.faults).reduce((sum, count) => sum + count, 0) },
-    { title: "length", text: test => `${test.seconds} s`, order: test => test.seconds },
-    { title: "ok", text: test => test.operations.toLocaleString("en"), minor: true,
-      order: test => test.operations },
-    { title: "available", text: test => `${Math.round(test.served * 100)} %`, minor: true,
-      order: test => test.served },
-    { title: "started", text: test => test.start.slice(0, 16).replace("T", " "),
-      order: test => Date.parse(test.start) }
+    figure("faults",
+      it => Object.entries(it.faults).map(entry => entry.join(" ")).join(", ") || "none",
+      it => Object.values(it.faults).reduce((sum, count) => sum + count, 0)),
+    figure("length", it => it.length, it => it.seconds),
+    { ...figure("ok", it => it.ok.toLocaleString("en"), it => it.ok), minor: true },
+    { ...figure("available", it => it.available, it => it.share), minor: true },
+    { title: "started", text: test => test.start.slice(0, 19).replace("T", " ") || test.directory,
+      order: test => Date.parse(test.start) || 0 }
+  ];
+  /** These are compared and searched, but not listed. @type {Column[]} */
+  const details = [
+    { title: "pace", text: test => test.pace },
+    { title: "nodes", text: test => test.nodes ? String(test.nodes) : "" },
+    { title: "seed", text: test => test.seed },
+    { title: "found", text: test => test.sentence }
   ];
   let sorted = columns[columns.length - 1];
   let descending = true;
@@ -82,12 +99,13 @@ const Store = (() => {
     return `Since yesterday: ${[counts, ...changes()].join("; ")}.`;
   }
 
+  /** A word that is a verdict finds only that verdict: "invalid" contains "valid". */
   function matching() {
     const wanted = words.value.toLowerCase().split(/\s+/);
+    const verdicts = [...verdict.options].map(option => option.value).filter(Boolean);
     return tests.filter(test => {
-      const all = [...columns.map(column => column.text(test)), test.sentence, test.seed];
-      const text = all.join(" ").toLowerCase();
-      return wanted.every(word => text.includes(word))
+      const text = [...columns, ...details].map(it => it.text(test)).join(" ").toLowerCase();
+      return wanted.every(it => verdicts.includes(it) ? it === test.verdict : text.includes(it))
         && (!verdict.value || test.verdict === verdict.value) && (!recent.checked || isNew(test));
     });
   }
@@ -107,11 +125,12 @@ const Store = (() => {
     const line = document.createElement("tr");
     const tick = document.createElement("input");
     tick.type = "checkbox";
-    tick.checked = chosen.includes(test);
+    tick.autocomplete = "off";
     tick.setAttribute("aria-label", `compare ${test.directory}`);
     tick.addEventListener("change", () => {
       chosen = tick.checked ? [...chosen, test].slice(-2) : chosen.filter(t => t !== test);
-      show();
+      pair(); // The rows stay in place, and so does the focus.
+      remember();
     });
     const first = document.createElement("td");
     first.append(tick);
@@ -136,39 +155,32 @@ const Store = (() => {
    */
   function link(test, text) {
     const made = /** @type {HTMLAnchorElement} */ (create("a", text));
-    made.href = test.directory.split("/").map(encodeURIComponent).join("/") + "/index.html";
+    made.href = test.directory.split("/").map(encodeURIComponent).join("/") + "/" + test.page;
     return made;
   }
 
-  function heads() {
-    head.replaceChildren(document.createElement("td"), ...columns.map(column => {
-      const cell = create("th", "", column.minor ? "minor" : "");
-      const button = create("button", column.title);
-      button.addEventListener("click", () => {
-        descending = sorted === column ? !descending : Boolean(column.order);
-        sorted = column;
-        show();
-      });
-      if (column === sorted) {
-        cell.setAttribute("aria-sort", descending ? "descending" : "ascending");
-      }
-      cell.append(button);
-      return cell;
-    }));
+  /** @param {Column} column */
+  function heading(column) {
+    const cell = create("th", "", column.minor ? "minor" : "");
+    const button = create("button", column.title);
+    button.addEventListener("click", () => {
+      descending = sorted === column ? !descending : Boolean(column.order);
+      sorted = column;
+      show();
+    });
+    cell.append(button);
+    return cell;
   }
 
   function pair() {
+    for (const [test, line] of rows) {
+      line.getElementsByTagName("input")[0].checked = chosen.includes(test);
+    }
     const place = element("pair");
     place.hidden = chosen.length < 2;
     if (place.hidden) return;
-    /** @type {Column[]} */
-    const more = [
-      { title: "nodes", text: test => String(test.nodes) },
-      { title: "seed", text: test => test.seed },
-      { title: "found", text: test => test.sentence }
-    ];
     const table = document.createElement("table");
-    for (const { title, text } of [...columns, ...more]) {
+    for (const { title, text } of [...columns, ...details]) {
       const [a, b] = chosen.map(text);
       const line = create("tr", "", a === b ? "" : "other");
       line.append(create("th", title), create("td", a), create("td", b));
@@ -188,14 +200,37 @@ const Store = (() => {
 
   function show() {
     const found = matching().sort(compare);
-    heads();
-    body.replaceChildren(...found.map(row));
+    for (const [column, cell] of headings) {
+      cell.ariaSort = column !== sorted ? null : descending ? "descending" : "ascending";
+    }
+    body.replaceChildren(...found.flatMap(test => rows.get(test) ?? []));
     element("shown").textContent = `${found.length} of ${tests.length} tests.`;
     element("news").textContent = news();
     pair();
+    remember();
   }
 
+  /** Keeps the choices in the browser's history, for Back and for a reload. */
+  function remember() {
+    history.replaceState({ words: words.value, verdict: verdict.value, recent: recent.checked,
+      sorted: sorted.title, descending, chosen: chosen.map(test => test.directory) }, "");
+  }
+
+  /** @param {any} state as remember has stored it */
+  function restore(state) {
+    words.value = state.words;
+    verdict.value = state.verdict;
+    recent.checked = state.recent;
+    sorted = columns.find(column => column.title === state.sorted) ?? sorted;
+    descending = state.descending;
+    chosen = [...state.chosen].flatMap(name => tests.filter(test => test.directory === name));
+  }
+
+  const headings = new Map(columns.map(column => [column, heading(column)]));
+  const rows = new Map(tests.map(test => [test, row(test)]));
+  head.append(...headings.values());
   [words, verdict, recent].forEach(input => input.addEventListener("input", show));
+  if (history.state) restore(history.state);
   show();
   document.body.dataset.ready = "true";
 

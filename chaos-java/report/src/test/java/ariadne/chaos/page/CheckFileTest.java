@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CheckFileTest {
   @Test
   void pagesThatWereWrittenWithoutTheCheckerGetIt(@TempDir Path dir) throws IOException {
-    String whole = CheckFile.of(null, new CheckSettings(null, null, false, null));
+    String whole = CheckFile.of(null, new CheckSettings(null, null, false, null), "");
     String without = whole.replaceFirst("(id=\"checker\">)[^<]+", "$1");
     assertThat(without).hasSizeLessThan(whole.length());
     Path page = Files.writeString(dir.resolve("check.html"), without);

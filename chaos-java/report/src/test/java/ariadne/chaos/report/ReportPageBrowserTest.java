@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -401,16 +403,15 @@ final class ReportPageBrowserTest {
   private static StorePage.StoredRow stored(int day, String database, VerdictKind verdict) {
     return new StorePage.StoredRow(
         "register-" + database + "/day " + day,
+        true,
         "register",
         database,
+        day == 8 ? "failover" : "classic",
         "2026-12-%02dT12:00:00.5".formatted(day),
         verdict,
-        Map.of("kill", day),
-        60,
         3,
-        Long.MAX_VALUE,
-        1000 + day,
-        0.5,
+        OptionalLong.of(Long.MAX_VALUE),
+        Optional.of(new StorePage.RowFigures(Map.of("kill", day), 2_520_000_000L, 60, 1000, 0.5)),
         "Key <b>: lost");
   }
 
@@ -447,6 +448,9 @@ final class ReportPageBrowserTest {
             "data-found=\"1\"",
             "data-recent=\"1\"",
             "data-pair=\"2\"",
+            "data-focus=\"true,true\"",
+            "data-words=\"2,1\"",
+            "data-remembered=\"failover\"",
             "data-link=\"register-redis/day%209/index.html\"");
   }
 
@@ -479,6 +483,17 @@ final class ReportPageBrowserTest {
       document.querySelectorAll(".tests input")[0].click();
       document.querySelectorAll(".tests input")[3].click();
       seen.pair = document.querySelectorAll("#pair tr:first-child td").length;
+      seen.focus = [".tests th button", ".tests input"].map(selector => {
+        const control = document.querySelector(selector);
+        control.focus();
+        control.click();
+        return document.activeElement === control;
+      });
+      seen.words = ["valid", "failover"].map(value => {
+        type("words", { value });
+        return cells(2).length;
+      });
+      seen.remembered = history.state.words;
       """;
 
   private static String withScript(String page, String script) {
