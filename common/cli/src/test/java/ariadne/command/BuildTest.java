@@ -49,10 +49,12 @@ class BuildTest {
   @Test
   void aFailedDownloadNamesWhatMavenNeeds() {
     String log = "[ERROR] Could not transfer artifact org.junit:junit-bom:pom:5 from/to central: ";
-    Map<String, String> proxy = Map.of("HTTPS_PROXY", "http://me:p@ss@localhost:3128/");
+    Map<String, String> proxy = Map.of("HTTPS_PROXY", "me:p@ss@localhost:3128");
     assertThat(Build.downloadRemedy(log + "Connection refused", proxy))
         .contains("~/.m2/settings.xml", "<proxy><host>localhost</host><port>3128</port>")
         .doesNotContain("p@ss");
+    assertThat(Build.downloadRemedy(log, Map.of("http_proxy", "http://localhost:8080/")))
+        .contains("<host>localhost</host><port>8080</port>");
     assertThat(Build.downloadRemedy(log, Map.of())).contains("<host>HOST</host>");
     assertThat(Build.downloadRemedy(log + "PKIX path building failed", proxy))
         .contains("keytool -importcert -cacerts");
