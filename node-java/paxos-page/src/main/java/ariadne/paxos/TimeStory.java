@@ -87,7 +87,6 @@ final class TimeStory {
                 + leader.get().settings.self()
                 + " leads. Write something, or break something.")
         : new StepStory(
-            6,
-            "Time passes. No node reaches a majority, so nobody leads, and nothing more is decided.");
+            6, "Time passes. No node reaches a majority, so nobody leads, and no more is decided.");
   }
 }
