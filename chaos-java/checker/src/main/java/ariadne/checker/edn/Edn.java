@@ -1,7 +1,6 @@
 package ariadne.checker.edn;
 
 import java.io.IOException;
-import java.io.StringReader;
 import java.io.UncheckedIOException;
 
 /**
@@ -27,8 +26,7 @@ public final class Edn {
    */
   public static Object parse(String text) {
     try {
-      int bufferChars = Math.clamp(text.length(), 1, 1 << 14);
-      EdnReader reader = new EdnReader(new StringReader(text), bufferChars);
+      EdnReader reader = new EdnReader(text, Double::valueOf);
       Object form = reader.next();
       if (form == EdnReader.END) {
         throw new EdnException(1, true, "there is no form here");

@@ -2,9 +2,10 @@ package ariadne.checker.edn;
 
 import java.io.IOException;
 import java.io.Reader;
+import java.io.StringReader;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -33,11 +34,21 @@ public final class EdnReader {
   /** Room for a sign, leading zeros, a point, an exponent and a suffix. */
   private static final int MAX_OTHER_CHARS = 100;
 
+  /** So many digits always fit into a long. */
+  private static final int LONG_DIGITS = 18;
+
+  private static final int BUFFER_CHARS = 1 << 16;
   private static final int EOF = -1;
 
   private final Reader in;
   private final char[] buffer;
   private final StringBuilder token = new StringBuilder();
+  private final RecentValues recent;
+
+  /** The elements of the collections that are open, the innermost last. */
+  private Object[] items = new Object[16];
+
+  private int itemCount;
   private int position;
   private int end;
   private int line = 1;
@@ -54,21 +65,27 @@ public final class EdnReader {
   /** Whether the last map outside of all others began with a string, so that it is JSON. */
   private boolean json;
 
-  private Function<String, Object> fractions = Double::valueOf;
+  private final Function<String, Object> fractions;
 
   public EdnReader(Reader in) {
-    this(in, 1 << 16);
+    this(in, Double::valueOf);
   }
 
   /** A reader that converts the digits of each fraction by a function. */
   public EdnReader(Reader in, Function<String, Object> fractions) {
-    this(in);
-    this.fractions = fractions;
+    this(in, fractions, BUFFER_CHARS);
   }
 
-  EdnReader(Reader in, int bufferChars) {
+  /** The same for a text in memory. A short text gets a small buffer. */
+  public EdnReader(String text, Function<String, Object> fractions) {
+    this(new StringReader(text), fractions, Math.min(text.length() + 1, BUFFER_CHARS));
+  }
+
+  private EdnReader(Reader in, Function<String, Object> fractions, int bufferChars) {
     this.in = in;
+    this.fractions = fractions;
     this.buffer = new char[bufferChars];
+    this.recent = new RecentValues(bufferChars / 4);
   }
 
   /** The line on which the last form of {@link #next} began, from 1. */
@@ -133,13 +150,13 @@ public final class EdnReader {
     int c = take();
     return switch (c) {
       case '{' -> map(depth);
-      case '[' -> sequence(']', depth);
-      case '(' -> sequence(')', depth);
+      case '[' -> list(']', depth);
+      case '(' -> list(')', depth);
       case '"' -> json ? textOrKeyword(string()) : string();
       case '\\' -> character();
       case '#' -> dispatch(depth);
       case '}', ']', ')' -> throw error("an unexpected '" + (char) c + "'");
-      default -> atom(word((char) c));
+      default -> atom((char) c, depth);
     };
   }
 
@@ -192,21 +209,35 @@ public final class EdnReader {
     }
   }
 
-  private List<Object> sequence(char close, int depth) throws IOException {
-    List<Object> items = new ArrayList<>(4);
+  private List<Object> list(char close, int depth) throws IOException {
+    int count = readItems(close, depth);
+    return recent.list(items, itemCount, itemCount + count);
+  }
+
+  /**
+   * Reads the elements of a collection and returns their number. Until the next form is read, they
+   * are in {@link #items}, from {@link #itemCount} on.
+   */
+  private int readItems(char close, int depth) throws IOException {
+    int first = itemCount;
     int from = line;
     while (true) {
       int c = skipBlank();
       if (c == close) {
         take();
-        return Collections.unmodifiableList(items);
+        int count = itemCount - first;
+        itemCount = first;
+        return count;
       }
       if (c == EOF) {
         throw truncated(from, close == '}' ? "map" : "list");
       }
       Object form = read(depth + 1);
       if (form != SKIPPED) {
-        items.add(form);
+        if (itemCount == items.length) {
+          items = Arrays.copyOf(items, 2 * itemCount);
+        }
+        items[itemCount++] = form;
       }
     }
   }
@@ -216,24 +247,24 @@ public final class EdnReader {
     if (depth == 0 && jsonAllowed) {
       json = skipBlank() == '"';
     }
-    List<Object> items = sequence('}', depth);
-    if (items.size() % 2 != 0) {
+    int count = readItems('}', depth);
+    if (count % 2 != 0) {
       throw new EdnException(from, false, "a map with a key that has no value");
     }
-    Map<Object, Object> map = new LinkedHashMap<>(items.size());
-    for (int i = 0; i < items.size(); i += 2) {
-      map.put(json ? name(items.get(i)) : items.get(i), items.get(i + 1));
+    Map<Object, Object> map = new LinkedHashMap<>(count);
+    for (int i = itemCount; i < itemCount + count; i += 2) {
+      map.put(json ? name(items[i]) : items[i], items[i + 1]);
     }
     return Collections.unmodifiableMap(map);
   }
 
   /** Some programs write the keywords of EDN as they are, such as {@code {":type": ":invoke"}}. */
-  private static Object textOrKeyword(String text) {
+  private Object textOrKeyword(String text) {
     return text.length() > 1
             && text.charAt(0) == ':'
             && Character.isLetter(text.charAt(1))
             && text.indexOf(' ') < 0
-        ? new Keyword(text.substring(1))
+        ? recent.keyword(text.substring(1))
         : text;
   }
 
@@ -242,16 +273,32 @@ public final class EdnReader {
       return name;
     }
     if (key instanceof String name) {
-      return new Keyword(name);
+      return recent.keyword(name);
     }
     throw error("a name that is not a string: " + Edn.print(key));
   }
 
   private Set<Object> set(int depth) throws IOException {
-    return Collections.unmodifiableSet(new LinkedHashSet<>(sequence('}', depth)));
+    int count = readItems('}', depth);
+    List<Object> elements = Arrays.asList(Arrays.copyOfRange(items, itemCount, itemCount + count));
+    return Collections.unmodifiableSet(new LinkedHashSet<>(elements));
   }
 
   private String string() throws IOException {
+    int to = position;
+    while (to < end && buffer[to] != '"' && buffer[to] != '\\' && buffer[to] != '\n') {
+      to++;
+    }
+    if (to == end || buffer[to] != '"') {
+      return stringByChars();
+    }
+    String text = recent.text(buffer, position, to);
+    position = to + 1;
+    return text;
+  }
+
+  /** Reads a string that has escapes, several lines, or an end beyond the buffer. */
+  private String stringByChars() throws IOException {
     int from = line;
     StringBuilder text = new StringBuilder();
     while (true) {
@@ -324,17 +371,46 @@ public final class EdnReader {
     return token.toString();
   }
 
-  private Object atom(String word) {
+  /** Reads a word whose first character was taken last. Most words need no copy. */
+  private Object atom(char first, int depth) throws IOException {
+    int from = position - 1;
+    int to = position;
+    boolean isNumber = isDigit(first);
+    for (; to < end && !isDelimiter(buffer[to]); to++) {
+      isNumber &= isDigit(buffer[to]);
+    }
+    if (to == end) {
+      return parse(word(first));
+    }
+    position = to;
+    if (isNumber && to - from <= LONG_DIGITS) {
+      long number = 0;
+      for (int i = from; i < to; i++) {
+        number = 10 * number + (buffer[i] - '0');
+      }
+      // The index and the time of each entry would only crowd out the numbers that repeat.
+      return depth > 1 ? recent.number(number) : Long.valueOf(number);
+    }
+    return first == ':' && to - from > 1
+        ? recent.keyword(recent.text(buffer, from + 1, to))
+        : parse(recent.text(buffer, from, to));
+  }
+
+  private static boolean isDigit(char c) {
+    return c >= '0' && c <= '9';
+  }
+
+  private Object parse(String word) {
     char first = word.charAt(0);
     if (first == ':') {
       if (word.length() == 1) {
         throw error("a keyword without a name");
       }
-      return new Keyword(word.substring(1));
+      return recent.keyword(word.substring(1));
     }
     boolean signed = (first == '-' || first == '+') && word.length() > 1;
     char digit = signed ? word.charAt(1) : first;
-    if (digit >= '0' && digit <= '9') {
+    if (isDigit(digit)) {
       return number(word);
     }
     return switch (word) {
@@ -380,7 +456,7 @@ public final class EdnReader {
           return json ? jsonNumber(digits) : fractions.apply(digits);
         }
       }
-      if (digits.length() < 19) {
+      if (digits.length() <= LONG_DIGITS) {
         return Long.valueOf(digits);
       }
       return whole(new BigInteger(digits));
@@ -409,7 +485,7 @@ public final class EdnReader {
       if (c == 'e' || c == 'E') {
         break;
       }
-      if (c >= '0' && c <= '9' && (c != '0' || count > 0)) {
+      if (isDigit(c) && (c != '0' || count > 0)) {
         count++;
       }
     }
@@ -437,16 +513,10 @@ public final class EdnReader {
   }
 
   private boolean isDelimiter(int c) {
-    return c == EOF
-        || isBlank(c)
-        || c == '"'
-        || c == ';'
-        || c == '{'
-        || c == '}'
-        || c == '['
-        || c == ']'
-        || c == '('
-        || c == ')';
+    return switch (c) {
+      case '"', ';', '{', '}', '[', ']', '(', ')' -> true;
+      default -> isBlank(c); // Also EOF.
+    };
   }
 
   private int peek() throws IOException {

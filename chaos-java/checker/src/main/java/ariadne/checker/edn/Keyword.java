@@ -12,6 +12,17 @@ public record Keyword(String name) implements Comparable<Keyword> {
     return new Keyword(name);
   }
 
+  // The generated equals and hashCode are slow until they are compiled, and every entry needs them.
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Keyword keyword && name.equals(keyword.name);
+  }
+
+  @Override
+  public int hashCode() {
+    return name.hashCode();
+  }
+
   @Override
   public int compareTo(Keyword other) {
     return name.compareTo(other.name);

@@ -31,6 +31,7 @@ final class EntryTimes {
       Pattern.compile(
           "(?:(\\d+)h)?\\s?(?:(\\d+)m)?\\s?(?:(\\d+(?:\\.\\d+)?)\\s?(s|ms|[u\u00b5\u03bc]s|ns))?");
 
+  private static final Pattern COUNT = Pattern.compile("\\d{1,19}([.]\\d+)?([eE]-?\\d{1,2})?");
   private static final Pattern NUMBER = Pattern.compile("(-?\\d{1,18})(\\.\\d+)?");
 
   /** The latest time, in nanoseconds, to which any duration of a request can still be added. */
@@ -40,7 +41,7 @@ final class EntryTimes {
   record WithUnit(long nanos) {
     /** Returns the time itself if {@code unit} is 0, or if it is no number that fits. */
     static Object of(Object time, long unit) {
-      if (unit == 0 || !String.valueOf(time).matches("\\d{1,19}([.]\\d+)?([eE]-?\\d{1,2})?")) {
+      if (unit == 0 || !COUNT.matcher(String.valueOf(time)).matches()) {
         return time;
       }
       BigDecimal nanos = new BigDecimal(time.toString()).multiply(BigDecimal.valueOf(unit));
@@ -133,7 +134,7 @@ final class EntryTimes {
   /** Returns the nanoseconds of a text such as {@code 1m2.5s}, or -1. */
   static long duration(String text) {
     Matcher found = DURATION.matcher(text);
-    if (text.isEmpty() || !found.matches()) {
+    if (text.isEmpty() || text.indexOf(':') >= 0 || !found.matches()) { // A date fails slowly.
       return -1;
     }
     BigDecimal seconds = BigDecimal.ZERO;

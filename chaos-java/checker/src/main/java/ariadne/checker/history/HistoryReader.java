@@ -74,12 +74,15 @@ public final class HistoryReader {
 
   /** Reads a stream, like {@link #read(Path, LogMapping)}. */
   public static History read(InputStream in, String source, LogMapping mapping) throws IOException {
-    HistoryText text = HistoryText.open(in, source);
-    HistoryReader reader =
-        new HistoryReader(
-            text.entry() == null ? source : source + ", entry " + text.entry(), mapping);
-    reader.entries.zipEntry = text.entry();
-    return reader.history(text.reader());
+    return HistoryText.read(
+        in,
+        source,
+        (text, entry) -> {
+          HistoryReader reader =
+              new HistoryReader(entry == null ? source : source + ", entry " + entry, mapping);
+          reader.entries.zipEntry = entry;
+          return reader.history(text);
+        });
   }
 
   /** Reads a text; {@code source} is its name in error messages. */

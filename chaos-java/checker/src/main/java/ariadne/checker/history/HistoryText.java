@@ -2,7 +2,6 @@ package ariadne.checker.history;
 
 import ariadne.text.TextReader;
 import java.io.BufferedInputStream;
-import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
@@ -27,15 +27,15 @@ import java.util.zip.ZipFile;
 /**
  * The text of a history, from a file, a folder of Jepsen's store, or a zip of such a folder. The
  * file may be compressed by gzip.
- *
- * @param entry its name in the zip; null if there is no zip
  */
-record HistoryText(Reader reader, String entry) {
+final class HistoryText {
   private static final List<String> NAMES =
       Stream.of("edn", "json", "edn.gz", "jsonl", "csv", "txt").map(it -> "history." + it).toList();
 
   /** Folders in which Jepsen and this lab keep links to the newest test. */
   private static final List<String> NEWEST = List.of("", "latest/", "current/");
+
+  private HistoryText() {}
 
   /** Returns the history in a folder; any other path as it is. */
   static Path find(Path given) {
@@ -53,11 +53,17 @@ record HistoryText(Reader reader, String entry) {
     return NEWEST.stream().flatMap(it -> NAMES.stream().map(it::concat)).filter(exists).findFirst();
   }
 
-  /** Unpacks and decodes a stream; {@code source} is its name in error messages. */
-  static HistoryText open(InputStream raw, String source) throws IOException {
+  /**
+   * Unpacks and decodes a stream while a parser reads it.
+   *
+   * @param source the name of the stream in error messages
+   * @param parser gets the text, and its name in the zip or null
+   */
+  static History read(InputStream raw, String source, BiFunction<Reader, String, History> parser)
+      throws IOException {
     InputStream in = new BufferedInputStream(raw, 1 << 16);
     if (!startsWith(in, "PK\u0003\u0004")) {
-      return new HistoryText(decoded(in, source), null);
+      return parser.apply(decoded(in, source), null);
     }
     // Only the end of a zip lists its entries reliably, and ZipFile reads that only from a file.
     new File(System.getProperty("java.io.tmpdir")).mkdirs(); // The browser begins without it.
@@ -66,7 +72,11 @@ record HistoryText(Reader reader, String entry) {
       try (OutputStream out = Files.newOutputStream(copy)) {
         in.transferTo(out);
       }
-      return unzipped(copy, source);
+      ZipEntry entry = verifiedEntry(copy, source);
+      try (ZipFile zip = new ZipFile(copy.toString())) {
+        InputStream text = zip.getInputStream(zip.getEntry(entry.getName()));
+        return parser.apply(decoded(new BufferedInputStream(text), source), name(entry));
+      }
     } finally {
       Files.delete(copy);
     }
@@ -83,23 +93,31 @@ record HistoryText(Reader reader, String entry) {
     return new String(head, StandardCharsets.ISO_8859_1).equals(mark);
   }
 
-  private static HistoryText unzipped(Path file, String source) {
+  /** Finds the history in a zip. Reads it once for its checksum, before a parser can fail on it. */
+  private static ZipEntry verifiedEntry(Path file, String source) {
     try (ZipFile zip = new ZipFile(file.toString())) {
       Map<String, ZipEntry> files = new TreeMap<>();
-      Collections.list(zip.entries()).forEach(it -> files.put(it.getName().replace('\\', '/'), it));
+      Collections.list(zip.entries()).forEach(it -> files.put(name(it), it));
       files.keySet().removeIf(name -> name.endsWith("/") || name.startsWith("__MACOSX/"));
-      String name = inZip(files.keySet(), source);
-      byte[] bytes = zip.getInputStream(files.get(name)).readAllBytes();
+      ZipEntry entry = files.get(inZip(files.keySet(), source));
+      InputStream in = zip.getInputStream(zip.getEntry(entry.getName()));
       CRC32 checksum = new CRC32();
-      checksum.update(bytes);
-      if ((int) checksum.getValue() != (int) files.get(name).getCrc()) {
+      byte[] bytes = new byte[1 << 16];
+      for (int count = in.read(bytes); count >= 0; count = in.read(bytes)) {
+        checksum.update(bytes, 0, count);
+      }
+      if ((int) checksum.getValue() != (int) entry.getCrc()) {
         throw new ZipException("wrong checksum");
       }
-      return new HistoryText(decoded(new ByteArrayInputStream(bytes), source), name);
+      return entry;
     } catch (IOException | IllegalArgumentException e) {
       throw new BadHistoryException(
           source + " is a damaged or unsupported zip: unpack it, and give the folder of the test");
     }
+  }
+
+  private static String name(ZipEntry entry) {
+    return entry.getName().replace('\\', '/');
   }
 
   /** Returns the only file, or else the history of the folder that contains all histories. */
@@ -122,10 +140,9 @@ record HistoryText(Reader reader, String entry) {
         "%s has the histories of several tests, such as %s and %s: unpack it, and give one";
     return top
         + inFolder(name -> files.contains(top + name))
-            .orElseThrow(
-                () ->
-                    new BadHistoryException(
-                        several.formatted(source, histories.getFirst(), histories.getLast())));
+            .orElseThrow(() ->
+                new BadHistoryException(
+                    several.formatted(source, histories.getFirst(), histories.getLast())));
   }
 
   private static String folder(String name) {

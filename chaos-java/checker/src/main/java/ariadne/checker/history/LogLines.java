@@ -7,7 +7,6 @@ import ariadne.checker.edn.Keyword;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PushbackReader;
-import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -47,6 +46,8 @@ final class LogLines {
   private static final Pattern BETWEEN_TESTS =
       Pattern.compile("Running test:|jepsen.*(?:Running test|Run complete|Analyzing)");
 
+  private static final Pattern STRING = Pattern.compile("\"[^\"]*\"");
+  private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
   private static final Pattern COLOUR = Pattern.compile("\\x1b\\[[\\d;?]*[A-Za-z]");
 
   /** A first line that begins otherwise is EDN or JSON. */
@@ -87,11 +88,11 @@ final class LogLines {
     int endOfTest = 0;
     for (String raw = in.readLine(); raw != null; raw = in.readLine()) {
       number++;
-      String line = COLOUR.matcher(raw).replaceAll("");
+      String line = raw.indexOf('\u001b') < 0 ? raw : COLOUR.matcher(raw).replaceAll("");
       Matcher found = OPERATION.matcher(line);
       boolean isOperation = found.find();
       if (isOperation
-          ? SECOND.matcher(found.group(4).replaceAll("\"[^\"]*\"", "")).find()
+          ? hasSecond(found.group(4))
           : RESEMBLING.matcher(line).find() && !line.contains(":nemesis")) {
         throw new BadHistoryException(
             entries.source,
@@ -116,11 +117,17 @@ final class LogLines {
     }
   }
 
+  private static boolean hasSecond(String rest) {
+    return rest.indexOf(':') >= 0 && SECOND.matcher(STRING.matcher(rest).replaceAll("")).find();
+  }
+
   private static List<Object> form(Matcher found, Fractions fractions) throws IOException {
     String process = found.group(1);
     List<Object> form = new ArrayList<>();
     form.add(
-        process.matches("\\d{1,18}") ? (Object) Long.valueOf(process) : process.replace(":", ""));
+        NUMBER.matcher(process).matches()
+            ? (Object) Long.valueOf(process)
+            : process.replace(":", ""));
     form.add(Keyword.of(found.group(2)));
     form.add(Edn.parse(found.group(3)));
     String rest = found.group(4).strip();
@@ -128,9 +135,7 @@ final class LogLines {
     boolean open =
         rest.chars().filter(c -> c == ']').count() > rest.chars().filter(c -> c == '[').count();
     EdnReader values =
-        new EdnReader(
-            new StringReader(open ? rest.substring(0, rest.lastIndexOf(']')) : rest),
-            fractions::read);
+        new EdnReader(open ? rest.substring(0, rest.lastIndexOf(']')) : rest, fractions::read);
     for (Object value = values.next();
         value != EdnReader.END && form.size() < 5;
         value = values.next()) {

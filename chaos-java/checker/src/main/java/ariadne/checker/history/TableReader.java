@@ -7,7 +7,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PushbackReader;
 import java.io.Reader;
-import java.io.StringReader;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,6 +31,7 @@ final class TableReader {
   private static final int MAX_CELL_CHARS = 1 << 20;
 
   private static final Pattern LINES = Pattern.compile("\r\n?|\n");
+  private static final Pattern NULL = Pattern.compile("\\bnull\\b");
   private static final Pattern WHOLE = Pattern.compile("-?(?:0|[1-9]\\d{0,17})(?:\\.0+)?");
   private static final Pattern DECIMAL = Pattern.compile("-?(?:0|[1-9]\\d{0,17})\\.\\d{1,20}");
 
@@ -165,7 +165,7 @@ final class TableReader {
   /** Spreadsheets write a number with an exponent, or beside semicolons with a decimal comma. */
   private String time(String cell) {
     String number = separator == ';' ? cell.replace(',', '.') : cell;
-    return SPREADSHEET_NUMBER.matcher(number).matches()
+    return number.indexOf('.') > 0 && SPREADSHEET_NUMBER.matcher(number).matches()
         ? new BigDecimal(number).toPlainString()
         : cell;
   }
@@ -174,7 +174,7 @@ final class TableReader {
   private static Object value(String written, Function<String, Object> fractions) {
     String cell = withPlainDigits(written);
     if (WHOLE.matcher(cell).matches()) {
-      return Long.valueOf(cell.replaceFirst("\\..*", ""));
+      return Long.valueOf(cell.indexOf('.') < 0 ? cell : cell.substring(0, cell.indexOf('.')));
     }
     if (DECIMAL.matcher(cell).matches()) {
       return fractions.apply(cell);
@@ -212,8 +212,7 @@ final class TableReader {
   private static Object collection(String cell, Function<String, Object> fractions) {
     boolean isMap = cell.startsWith("{");
     EdnReader reader =
-        new EdnReader(
-            new StringReader(isMap ? cell : cell.replaceAll("\\bnull\\b", "nil")), fractions);
+        new EdnReader(isMap ? cell : NULL.matcher(cell).replaceAll("nil"), fractions);
     try {
       if (isMap) {
         reader.enter(); // Allows JSON.

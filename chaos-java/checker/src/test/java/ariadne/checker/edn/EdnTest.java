@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.checker.testing.TestSeeds;
 import ariadne.testing.Scale;
+import java.io.IOException;
+import java.io.StringReader;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -164,6 +167,52 @@ class EdnTest {
     assertThatThrownBy(() -> Edn.parse(shape.replace("#", "7".repeat(10_001))))
         .isInstanceOf(EdnException.class)
         .hasMessageContaining("the limit is 10000");
+  }
+
+  @Test
+  void repeated_values_are_one_object() throws IOException {
+    String form = "[[:r 1000 [1000 2000 3000 4000]] [:w \"k\" nil]] ";
+    EdnReader reader = new EdnReader(new StringReader(form + form));
+    assertThat(reader.next()).isSameAs(reader.next());
+  }
+
+  @Test
+  void lists_that_begin_alike_keep_their_own_items() {
+    SplittableRandom random = new SplittableRandom(1);
+    List<List<Long>> written = new ArrayList<>();
+    List<Long> list = new ArrayList<>();
+    for (int i = 0; i < 5_000; i++) {
+      list.subList(Math.max(0, list.size() - random.nextInt(5)), list.size()).clear();
+      random.longs(list.size() > 30 ? 0 : random.nextInt(5), 0, 2).forEach(list::add);
+      written.add(List.copyOf(list));
+    }
+    assertThat(Edn.parse(Edn.print(written))).isEqualTo(written);
+  }
+
+  @Test
+  void equal_sets_in_lists_keep_their_own_order() throws IOException {
+    EdnReader reader = new EdnReader(new StringReader("[#{1 2}] [#{2 1}]"));
+    assertThat(Edn.print(reader.next())).isEqualTo("[#{1 2}]");
+    assertThat(Edn.print(reader.next())).isEqualTo("[#{2 1}]");
+  }
+
+  @Test
+  void a_form_may_cross_the_end_of_the_buffer() throws IOException {
+    String form = "[:key 007 999999999999999999 9999999999999999999 12x \"a b\" \"\\n\" nil]";
+    List<Object> expected =
+        Arrays.asList(
+            Keyword.of("key"),
+            7L,
+            999_999_999_999_999_999L,
+            new BigInteger("9999999999999999999"),
+            new Symbol("12x"),
+            "a b",
+            "\n",
+            null);
+    for (int inFirst = 0; inFirst <= form.length(); inFirst++) {
+      String text = " ".repeat((1 << 16) - inFirst) + form;
+      assertThat(new EdnReader(new StringReader(text)).next()).isEqualTo(expected);
+    }
   }
 
   @Test
