@@ -43,13 +43,32 @@ final class Rounding {
   /** Returns a copy with rounded numbers; empty if that changes nothing. */
   static Optional<History> of(History history) {
     Rounding rounding = new Rounding();
-    if (history.ops().stream().allMatch(op -> rounding.op(op) == op)) {
+    if (history.ops().stream().allMatch(op -> !hasFractions(op) || rounding.op(op) == op)) {
       return Optional.empty();
     }
     history.ops().stream().filter(op -> op.type() == OpType.INVOKE).forEach(rounding::noteWrites);
     rounding.rivals.values().removeIf(written -> written.size() < 2);
     history.ops().forEach(rounding::op); // Drops the rivals that a result does not tell apart.
     return Optional.of(history.withOps(history.ops().stream().map(rounding::op).toList()));
+  }
+
+  /** This is much faster than rounding, which copies each collection. */
+  private static boolean hasFraction(Object value) {
+    if (value instanceof Collection<?> parts) {
+      for (Object part : parts) {
+        if (hasFraction(part)) {
+          return true;
+        }
+      }
+      return false;
+    }
+    return value instanceof Map<?, ?> map
+        ? hasFraction(map.values())
+        : value instanceof Double || value instanceof BigDecimal;
+  }
+
+  private static boolean hasFractions(Op op) {
+    return hasFraction(op.value()) || op.seen() != null && hasFraction(op.seen().value());
   }
 
   private void noteWrites(Op op) {

@@ -28,22 +28,38 @@ public final class LookAlikes {
   /** What was looked at last. */
   private Object found;
 
-  private LookAlikes() {}
+  private final boolean comparesWholeNumbers;
+  private boolean hasWholeNumbers;
+
+  /** Whether a value of another type begins as a whole number does. */
+  private boolean hasOtherNumbers;
+
+  private LookAlikes(boolean comparesWholeNumbers) {
+    this.comparesWholeNumbers = comparesWholeNumbers;
+  }
 
   /** Returns a sentence about the first two, if there are any. */
   public static Optional<String> find(History history) {
-    LookAlikes search = new LookAlikes();
+    // Most values are whole numbers, and they need no table unless something else looks like one.
+    LookAlikes search = new LookAlikes(false);
+    Optional<String> pair = search.firstPair(history);
+    return search.hasWholeNumbers && search.hasOtherNumbers
+        ? new LookAlikes(true).firstPair(history)
+        : pair;
+  }
+
+  private Optional<String> firstPair(History history) {
     for (Op op : history.ops()) {
       if (op.byClient()) {
-        Object ofKey = search.other(op.key(), search.keys);
-        Object other = ofKey == null ? search.other(op.value(), search.values) : ofKey;
+        Object ofKey = other(op.key(), keys);
+        Object other = ofKey == null ? other(op.value(), values) : ofKey;
         if (other != null) {
           return Optional.of(
               "%s and %s differ by their type, so they are two things here."
-                  .formatted(CallFormatter.value(other), CallFormatter.value(search.found)));
+                  .formatted(CallFormatter.value(other), CallFormatter.value(found)));
         }
       }
-      if (search.left <= 0) {
+      if (left <= 0) {
         break;
       }
     }
@@ -63,8 +79,14 @@ public final class LookAlikes {
       }
       return null;
     }
-    String text = text(value);
     left--;
+    if (value instanceof Long && !comparesWholeNumbers) {
+      hasWholeNumbers = true;
+      return null;
+    }
+    String text = text(value);
+    hasOtherNumbers |=
+        text != null && !text.isEmpty() && "-0123456789".indexOf(text.charAt(0)) >= 0;
     Object known = text == null ? null : byText.putIfAbsent(text, value);
     found = value;
     return known == null || known.equals(value) ? null : known;

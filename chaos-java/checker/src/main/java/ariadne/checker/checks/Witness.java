@@ -43,16 +43,11 @@ public final class Witness {
 
   /** Checks the operations of all keys together. */
   public static WitnessResult check(Model model, List<Call> calls) {
-    List<Call> order = new ArrayList<>(calls.size());
-    Map<Object, Set<Object>> valuesRead = valuesRead(calls);
     int withoutPosition = 0;
     boolean anyPosition = false;
     for (Call call : calls) {
       if (call.position() != null) {
         anyPosition |= !call.isStartValue();
-        if (!hadNoEffect(call, valuesRead)) {
-          order.add(call);
-        }
       } else if (call.certain()) {
         withoutPosition++;
       }
@@ -63,6 +58,9 @@ public final class Witness {
               ? "no operation says where in the chain it took effect"
               : withoutPosition + " operations do not say where in the chain they took effect");
     }
+    Map<Object, Set<Object>> valuesRead = valuesRead(calls);
+    List<Call> order = new ArrayList<>(calls);
+    order.removeIf(call -> call.position() == null || hadNoEffect(call, valuesRead));
     order.sort(BY_POSITION);
     Optional<LinearizationValidator.Flaw> flaw =
         LinearizationValidator.findFlaw(model, calls, order);
@@ -101,11 +99,9 @@ public final class Witness {
       } else if (call.action() instanceof Action.TransactionSteps transaction) {
         transaction.steps().stream()
             .filter(Step::isRead)
-            .forEach(
-                step ->
-                    addRead(
-                        valuesRead.computeIfAbsent(step.key(), key -> new HashSet<>()),
-                        step.value()));
+            .forEach(step ->
+                addRead(
+                    valuesRead.computeIfAbsent(step.key(), key -> new HashSet<>()), step.value()));
       }
     }
     return valuesRead;

@@ -3,8 +3,9 @@ package ariadne.checker.model;
 import ariadne.checker.edn.Keyword;
 import ariadne.checker.history.BadHistoryException;
 import ariadne.checker.history.Op;
-import java.util.ArrayList;
+import java.util.AbstractList;
 import java.util.List;
+import java.util.RandomAccess;
 import java.util.Set;
 
 /**
@@ -77,7 +78,6 @@ public record Step(StepKind kind, Object key, Object value) {
     if (!(op.value() instanceof List<?> forms)) {
       throw bad(op, allowed);
     }
-    List<Step> steps = new ArrayList<>(forms.size());
     for (Object form : forms) {
       Step step = of(form);
       boolean list = allowed.contains(StepKind.APPEND);
@@ -95,9 +95,27 @@ public record Step(StepKind kind, Object key, Object value) {
                     ? ": a read returned something that is not a list"
                     : ": a read returned a list"));
       }
-      steps.add(step);
     }
-    return steps;
+    return new StepList(forms);
+  }
+
+  /** A view of the forms of a history, so that the steps need no memory beside them. */
+  private static final class StepList extends AbstractList<Step> implements RandomAccess {
+    private final List<?> forms;
+
+    StepList(List<?> forms) {
+      this.forms = forms;
+    }
+
+    @Override
+    public Step get(int index) {
+      return Step.of(forms.get(index));
+    }
+
+    @Override
+    public int size() {
+      return forms.size();
+    }
   }
 
   private static BadHistoryException bad(Op op, Set<StepKind> allowed) {

@@ -45,6 +45,7 @@ final class CycleSearch {
     distance = new int[graph.nodes()];
     previous = new int[graph.nodes()];
     findComponents();
+    Arrays.fill(distance, 0);
   }
 
   /** Returns the nodes of each strongly connected component, without those of a single node. */
@@ -65,8 +66,8 @@ final class CycleSearch {
 
   /** Numbers the strongly connected components. */
   private void findComponents() {
-    int[] found = new int[graph.nodes()];
-    int[] low = new int[graph.nodes()];
+    int[] found = distance; // These two arrays are not in use yet, and they are large.
+    int[] low = previous;
     int[] nextEdge = new int[graph.nodes()];
     IntList path = new IntList();
     IntList open = new IntList();

@@ -21,15 +21,19 @@ final class DependencyGraph {
   /** Leads on from a node that is no transaction. The dependency is the one that led there. */
   static final int CONTINUE = 16;
 
+  private static final int TYPE_BITS = 5;
+
   private final List<Call> transactions;
   private int nodes;
   private int commits;
-  private int edges;
-  private int[] from = new int[64];
-  private int[] to = new int[64];
-  private byte[] types = new byte[64];
 
-  /** After {@link #order}: where the edges of each node begin in {@link #to}. */
+  /** Until {@link #order}: the source of each edge, and then its target with its type. */
+  private IntList added = new IntList();
+
+  /** After {@link #order}: the target and the type of each edge, grouped by source. */
+  private int[] edges;
+
+  /** After {@link #order}: where the edges of each node begin in {@link #edges}. */
   private int[] first;
 
   DependencyGraph(List<Call> transactions) {
@@ -74,14 +78,8 @@ final class DependencyGraph {
     if (source == target) {
       return;
     }
-    if (edges == from.length) {
-      from = Arrays.copyOf(from, 2 * edges);
-      to = Arrays.copyOf(to, 2 * edges);
-      types = Arrays.copyOf(types, 2 * edges);
-    }
-    from[edges] = source;
-    to[edges] = target;
-    types[edges++] = (byte) type;
+    added.push(source);
+    added.push(target << TYPE_BITS | type);
   }
 
   /**
@@ -135,8 +133,8 @@ final class DependencyGraph {
   int[] order() {
     sortEdges();
     int[] missing = new int[nodes];
-    for (int edge = 0; edge < edges; edge++) {
-      missing[to[edge]]++;
+    for (int edge = 0; edge < edges.length; edge++) {
+      missing[target(edge)]++;
     }
     int[] order = new int[nodes];
     int size = 0;
@@ -147,12 +145,12 @@ final class DependencyGraph {
     }
     for (int i = 0; i < size; i++) {
       for (int edge = firstEdge(order[i]); edge < endOfEdges(order[i]); edge++) {
-        if (--missing[to[edge]] == 0) {
-          order[size++] = to[edge];
+        if (--missing[target(edge)] == 0) {
+          order[size++] = target(edge);
         }
       }
     }
-    return Arrays.copyOf(order, size);
+    return size == nodes ? order : Arrays.copyOf(order, size);
   }
 
   /** Returns the transactions in an order of nodes, without those that are not {@code included}. */
@@ -165,24 +163,23 @@ final class DependencyGraph {
 
   /** Groups the edges by their source. */
   private void sortEdges() {
+    if (nodes >= 1 << (Integer.SIZE - TYPE_BITS)) {
+      throw new OutOfMemoryError("a dependency graph of " + nodes + " nodes");
+    }
     first = new int[nodes + 1];
-    for (int edge = 0; edge < edges; edge++) {
-      first[from[edge] + 1]++;
+    for (int i = 0; i < added.size(); i += 2) {
+      first[added.get(i)]++;
     }
     for (int node = 0; node < nodes; node++) {
       first[node + 1] += first[node];
     }
-    int[] next = Arrays.copyOf(first, nodes);
-    int[] sortedTo = new int[edges];
-    byte[] sortedTypes = new byte[edges];
-    for (int edge = 0; edge < edges; edge++) {
-      int place = next[from[edge]]++;
-      sortedTo[place] = to[edge];
-      sortedTypes[place] = types[edge];
+    edges = new int[first[nodes]];
+    // Each entry of first moves from the end of its edges to their start.
+    while (!added.isEmpty()) {
+      int edge = added.pop();
+      edges[--first[added.pop()]] = edge;
     }
-    from = new int[0];
-    to = sortedTo;
-    types = sortedTypes;
+    added = null;
   }
 
   int firstEdge(int node) {
@@ -194,10 +191,10 @@ final class DependencyGraph {
   }
 
   int target(int edge) {
-    return to[edge];
+    return edges[edge] >>> TYPE_BITS;
   }
 
   int type(int edge) {
-    return types[edge];
+    return edges[edge] & ((1 << TYPE_BITS) - 1);
   }
 }

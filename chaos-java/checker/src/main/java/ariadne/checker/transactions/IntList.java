@@ -2,9 +2,16 @@ package ariadne.checker.transactions;
 
 import java.util.Arrays;
 
-/** A list of numbers that grows, and is a stack at its end. */
+/**
+ * A list of numbers that grows, and is a stack at its end. A long list grows by chunks, so that it
+ * neither reserves much room nor leaves old copies in the heap.
+ */
 final class IntList {
-  private int[] items = new int[64];
+  private static final int CHUNK_BITS = 14;
+  private static final int CHUNK_ITEMS = 1 << CHUNK_BITS;
+
+  private int[][] chunks = {new int[64]};
+  private int capacity = 64;
   private int size;
 
   boolean isEmpty() {
@@ -16,25 +23,41 @@ final class IntList {
   }
 
   int get(int place) {
-    return items[place];
+    return chunks[place >> CHUNK_BITS][place & CHUNK_ITEMS - 1];
   }
 
   void push(int item) {
-    if (size == items.length) {
-      items = Arrays.copyOf(items, 2 * size);
+    if (size == capacity) {
+      grow();
     }
-    items[size++] = item;
+    chunks[size >> CHUNK_BITS][size & CHUNK_ITEMS - 1] = item;
+    size++;
+  }
+
+  private void grow() {
+    if (capacity < CHUNK_ITEMS) {
+      capacity *= 2;
+      chunks[0] = Arrays.copyOf(chunks[0], capacity);
+    } else {
+      capacity += CHUNK_ITEMS;
+      chunks = Arrays.copyOf(chunks, chunks.length + 1);
+      chunks[chunks.length - 1] = new int[CHUNK_ITEMS];
+    }
   }
 
   int top() {
-    return items[size - 1];
+    return get(size - 1);
   }
 
   int pop() {
-    return items[--size];
+    return get(--size);
   }
 
   int[] toArray() {
-    return Arrays.copyOf(items, size);
+    int[] items = new int[size];
+    for (int place = 0; place < size; place++) {
+      items[place] = get(place);
+    }
+    return items;
   }
 }
