@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
  *     is unknown instead of valid: a test in which nothing succeeds proves nothing
  * @param nothingToCheck why a history without a violation proves nothing; empty if it does
  * @param chains the log of each node, to compare with each other and with the history; may be empty
- * @param threads how many keys are searched at once
+ * @param threads how many keys are searched at once; with 1, no check uses another thread
  * @param clockNanos a monotonic clock, in nanoseconds
  */
 public record CheckOptions(

@@ -78,6 +78,9 @@ public final class Checker {
   /** To search locks and counters after their own checks, which find nearly everything. */
   private static final long STEP_SEARCH_NANOS = 5_000_000_000L;
 
+  /** The keys of a shorter history are checked before another thread would have started. */
+  private static final int PARALLEL_ENTRIES = 10_000;
+
   private final History history;
   private final SequentialModel model;
   private final CheckBudget budget;
@@ -172,10 +175,9 @@ public final class Checker {
       CheckerReport other = check.apply(next.get());
       if (!(other.linearizability() instanceof Verdict.Invalid)) {
         next.flatMap(History::doubt)
-            .ifPresent(
-                doubt -> {
-                  throw doubt;
-                });
+            .ifPresent(doubt -> {
+              throw doubt;
+            });
         return other;
       }
       next = next.get().otherOrder();
@@ -236,12 +238,14 @@ public final class Checker {
       CheckBudget budget,
       CheckOptions options,
       IsolationLevel level) {
-    CheckerReport report = new Checker(history, model, budget, options, level).run();
+    Checker checker = new Checker(history, model, budget, options, level);
+    StartState start = StartState.of(history, model);
+    CheckerReport report = checker.runFrom(start);
     if (report.linearizability() instanceof Verdict.Invalid) {
-      for (Object value : StartState.alternatives(history, model)) {
+      for (Object value : start.alternatives(history, model)) {
         Checker other = new Checker(history.withStartValue(value), model, budget, options, level);
         other.assume(StartState.assumed(value));
-        CheckerReport otherReport = other.run();
+        CheckerReport otherReport = other.runFrom(StartState.of(other.history, model));
         if (!(otherReport.linearizability() instanceof Verdict.Invalid)) {
           return otherReport;
         }
@@ -274,23 +278,21 @@ public final class Checker {
     Set<Object> undecided = new HashSet<>();
     Set<String> notJudged = new TreeSet<>();
     List<KeyFailure> unseen = new ArrayList<>();
-    keys.forEach(
-        (key, ops) -> {
-          KeyCheck check = KeyCheck.of(model);
-          Optional<Counterexample> found =
-              located(() -> check.check(key, ops))
-                  .filter(wrong -> !LevelLadder.allows(level, wrong.kind()));
-          found.ifPresent(
-              wrong ->
-                  failures.add(new KeyFailure(key, model.label(), new Verdict.Invalid(wrong))));
-          if (found.isEmpty() && check.needsSearch()) {
-            undecided.add(key);
-          }
-          if (found.isEmpty() && !check.unseen().isEmpty()) {
-            unseen.add(new KeyFailure(key, model.label(), new Verdict.Unknown(check.unseen())));
-          }
-          notJudged.add(check.notJudged());
-        });
+    keys.forEach((key, ops) -> {
+      KeyCheck check = KeyCheck.of(model);
+      Optional<Counterexample> found =
+          located(() -> check.check(key, ops))
+              .filter(wrong -> !LevelLadder.allows(level, wrong.kind()));
+      found.ifPresent(
+          wrong -> failures.add(new KeyFailure(key, model.label(), new Verdict.Invalid(wrong))));
+      if (found.isEmpty() && check.needsSearch()) {
+        undecided.add(key);
+      }
+      if (found.isEmpty() && !check.unseen().isEmpty()) {
+        unseen.add(new KeyFailure(key, model.label(), new Verdict.Unknown(check.unseen())));
+      }
+      notJudged.add(check.notJudged());
+    });
     addResult(
         model.label(),
         outcome(failures.size(), unseen.size()),
@@ -370,8 +372,7 @@ public final class Checker {
     return options.clockNanos().getAsLong();
   }
 
-  private CheckerReport run() {
-    StartState start = StartState.of(history, model);
+  private CheckerReport runFrom(StartState start) {
     CheckerReport report = run(start);
     return report.linearizability() instanceof Verdict.Invalid
         ? start
@@ -392,7 +393,9 @@ public final class Checker {
   private CheckerReport run(StartState start) {
     start.remarks().forEach(this::assume);
     List<KeyHistory> keys = start.keys();
-    List<Call> calls = Calls.inOrder(keys, history.size());
+    boolean hasChain =
+        !options.chains().isEmpty() || history.ops().stream().anyMatch(op -> op.position() != null);
+    List<Call> calls = hasChain ? Calls.inOrder(keys, history.size()) : List.of();
     List<ChainIntegrity.Finding> findings = new ArrayList<>();
     List<Counterexample> lostWrites = new ArrayList<>();
     checkChains(calls, findings, lostWrites);
@@ -506,8 +509,13 @@ public final class Checker {
     List<KeyHistory> undecided = new ArrayList<>();
     int invalid = 0;
     String reason = "";
-    for (KeyHistory key : keys) {
-      List<Verdict> verdicts = exactVerdicts(key);
+    boolean isParallel =
+        options.threads() > 1 && history.size() >= PARALLEL_ENTRIES && !model.isTransactional();
+    List<List<Verdict>> byKey =
+        (isParallel ? keys.stream().parallel() : keys.stream()).map(this::exactVerdicts).toList();
+    for (int i = 0; i < keys.size(); i++) {
+      KeyHistory key = keys.get(i);
+      List<Verdict> verdicts = byKey.get(i);
       switch (verdicts.getFirst()) {
         case Verdict.Valid valid -> addOrder(valid, witnessPassed);
         case Verdict.Invalid verdict -> {

@@ -41,11 +41,8 @@ public record StartState(List<KeyHistory> keys, Object value, List<String> remar
     }
     return new StartState(
         keys.stream()
-            .map(
-                key ->
-                    transactions
-                        ? TransactionStart.asNil(key, value)
-                        : StartValue.added(key, value))
+            .map(key ->
+                transactions ? TransactionStart.asNil(key, value) : StartValue.added(key, value))
             .toList(),
         value,
         known.isPresent() ? List.of() : List.of(assumed(value)));
@@ -77,12 +74,12 @@ public record StartState(List<KeyHistory> keys, Object value, List<String> remar
         .formatted(CallFormatter.value(value));
   }
 
-  /** What else the registers may have begun with, if nothing tells and nil does not fit. */
-  static List<Object> alternatives(History history, SequentialModel model) {
+  /** What else the registers may have begun with, if nothing tells and this state does not fit. */
+  List<Object> alternatives(History history, SequentialModel model) {
     return isRegister(model)
             && history.startValue().isEmpty()
             && history.ops().stream().noneMatch(StartState::readNil)
-        ? StartValue.possible(Calls.byKey(history, model))
+        ? StartValue.possible(keys).stream().filter(other -> !other.equals(value)).toList()
         : List.of();
   }
 

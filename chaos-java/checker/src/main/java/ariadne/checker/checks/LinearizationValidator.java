@@ -1,6 +1,7 @@
 package ariadne.checker.checks;
 
 import ariadne.checker.model.Call;
+import ariadne.checker.model.KeyHistory;
 import ariadne.checker.model.Model;
 import ariadne.checker.model.SequentialModel;
 import java.util.Collection;
@@ -8,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Checks whether a given order of operations is a linearization, in one pass. Every "valid" of the
@@ -38,6 +40,16 @@ public final class LinearizationValidator {
    * one. Indeterminate calls may be missing. The calls may be of several keys.
    */
   public static Optional<Flaw> findFlaw(Model model, Collection<Call> calls, List<Call> order) {
+    return findMissingOrLate(calls, order).or(() -> findWrongAnswer(model, order));
+  }
+
+  /** The same for one key. It is faster, since it does not look up the key of each call. */
+  public static Optional<Flaw> findFlaw(KeyHistory key, List<Call> order) {
+    KeyState state = new KeyState(key.model().initial());
+    return findMissingOrLate(key.calls(), order).or(() -> findWrongAnswer(order, call -> state));
+  }
+
+  private static Optional<Flaw> findMissingOrLate(Collection<Call> calls, List<Call> order) {
     CallSet ordered = new CallSet(order.size());
     for (Call call : order) {
       if (!ordered.add(call)) {
@@ -49,7 +61,7 @@ public final class LinearizationValidator {
         return Optional.of(new Flaw.MissingOrRepeated(call));
       }
     }
-    return findWrongTimeOrder(order).or(() -> findWrongAnswer(model, order));
+    return findWrongTimeOrder(order);
   }
 
   /**
@@ -71,8 +83,13 @@ public final class LinearizationValidator {
 
   private static Optional<Flaw> findWrongAnswer(Model model, List<Call> order) {
     Map<Object, KeyState> states = new HashMap<>();
+    return findWrongAnswer(
+        order, call -> states.computeIfAbsent(call.key(), key -> new KeyState(model.initial())));
+  }
+
+  private static Optional<Flaw> findWrongAnswer(List<Call> order, Function<Call, KeyState> states) {
     for (Call call : order) {
-      KeyState state = states.computeIfAbsent(call.key(), key -> new KeyState(model.initial()));
+      KeyState state = states.apply(call);
       Object before = state.value;
       Object after = SequentialModel.step(before, call.action());
       if (after == Model.IMPOSSIBLE) {

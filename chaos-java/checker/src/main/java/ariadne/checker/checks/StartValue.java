@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -39,50 +40,45 @@ public final class StartValue {
    * nil.
    */
   public static Optional<SeenValue> guess(List<KeyHistory> keys) {
-    boolean anyUsual = false;
-    for (KeyHistory key : keys) {
-      for (Call call : key.calls()) {
-        if (shows(call)) {
-          Object value = call.valueBefore();
-          if (value == null) {
-            return Optional.empty();
-          }
-          anyUsual |= USUAL.contains(value);
-        }
-      }
-    }
-    return !anyUsual
-        ? Optional.empty()
-        : USUAL.stream()
-            .filter(value -> keys.stream().anyMatch(key -> beganWith(key, value)))
-            .findFirst()
-            .map(SeenValue::new);
+    return usualValuesSeen(keys, StartValue::shows).stream()
+        .filter(value -> keys.stream().anyMatch(it -> beganWith(it, value)))
+        .findFirst()
+        .map(SeenValue::new);
   }
 
   /**
    * Returns the usual values that were read, if nobody read nil and no failed write explains them.
    */
   public static List<Object> possible(List<KeyHistory> keys) {
+    // An indeterminate compare-and-set may have taken effect, and then it saw what it expected.
+    Predicate<Call> mayShow =
+        call ->
+            shows(call)
+                || call.action() instanceof Action.CompareAndSet && call.valueBefore() != null;
+    return usualValuesSeen(keys, mayShow).stream()
+        .filter(value ->
+            keys.stream()
+                .flatMap(key -> key.failedUpdates().stream())
+                .noneMatch(failed -> failed.writes(value)))
+        .toList();
+  }
+
+  /** The usual values that the chosen calls saw; none if one of those calls saw nil. */
+  private static List<Object> usualValuesSeen(List<KeyHistory> keys, Predicate<Call> chosen) {
     Set<Object> seen = new HashSet<>();
     for (KeyHistory key : keys) {
       for (Call call : key.calls()) {
-        // An indeterminate compare-and-set may have taken effect, and then it saw this.
-        if (shows(call)
-            || call.action() instanceof Action.CompareAndSet && call.valueBefore() != null) {
-          seen.add(call.valueBefore());
+        if (chosen.test(call)) {
+          Object value = call.valueBefore();
+          if (value == null) {
+            return List.of();
+          } else if (USUAL.contains(value)) {
+            seen.add(value);
+          }
         }
       }
     }
-    return seen.contains(null)
-        ? List.of()
-        : USUAL.stream()
-            .filter(seen::contains)
-            .filter(
-                value ->
-                    keys.stream()
-                        .flatMap(key -> key.failedUpdates().stream())
-                        .noneMatch(failed -> failed.writes(value)))
-            .toList();
+    return USUAL.stream().filter(seen::contains).toList();
   }
 
   /** Whether an unusual value among the first that were seen must be older than the history. */
@@ -122,12 +118,11 @@ public final class StartValue {
             .min()
             .orElse(Call.NEVER);
     return key.calls().stream()
-        .anyMatch(
-            call ->
-                shows(call)
-                    && value.equals(call.valueBefore())
-                    && call.end() < firstWrite
-                    && call.start() < firstReplaced);
+        .anyMatch(call ->
+            shows(call)
+                && value.equals(call.valueBefore())
+                && call.end() < firstWrite
+                && call.start() < firstReplaced);
   }
 
   /**

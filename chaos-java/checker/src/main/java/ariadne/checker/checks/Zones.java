@@ -6,17 +6,12 @@ import ariadne.checker.model.KeyHistory;
 import ariadne.checker.verdict.CallFormatter;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Verdict;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -38,25 +33,48 @@ public final class Zones {
   /** When the register got its initial value: before everything. */
   private static final int BEGINNING = Integer.MIN_VALUE;
 
-  /** Takes the place of null in a queue, which can't hold it. */
-  private static final Object NIL = new Object();
-
   private KeyHistory history;
 
-  /** For each value, the update that wrote it. */
-  private final Map<Object, Call> writers = new LinkedHashMap<>();
+  private final Map<Object, RegisterValue> values;
 
-  /** For each value, the compare-and-set that replaced it. */
-  private final Map<Object, Call> successors = new HashMap<>();
+  /** The values that read-only operations saw, in the order of the first of those. */
+  private final List<RegisterValue> readValues = new ArrayList<>();
 
-  /** For each value, the read-only operations that saw it. */
-  private final Map<Object, List<Call>> readers = new LinkedHashMap<>();
+  /** The values of the updates that took effect, in the order of their invocations. */
+  private final List<RegisterValue> writtenValues = new ArrayList<>();
 
-  private final Set<Object> valuesInChains = new HashSet<>();
   private final List<Call> order = new ArrayList<>();
 
   /** Null while it is open. */
   private Verdict verdict;
+
+  /** The operations on one value. */
+  private static final class RegisterValue {
+    private final Object value;
+
+    /** The update that wrote it; null if none is known to. */
+    private Call writer;
+
+    /** The indeterminate updates that may have written it. */
+    private List<Call> candidates = List.of();
+
+    /** The read-only operations that saw it. */
+    private List<Call> readers = List.of();
+
+    /** The value by which a compare-and-set replaced it; null if none did. */
+    private RegisterValue successor;
+
+    private boolean isInChain;
+
+    RegisterValue(Object value) {
+      this.value = value;
+    }
+
+    /** Whether only a write that nobody made can explain it. The register begins with nil. */
+    boolean isUnwritten() {
+      return value != null && writer == null;
+    }
+  }
 
   /** The operations on a chain of values, in the only order that is possible, with their zone. */
   record ZoneChain(List<Call> calls, int firstReturn, int lastInvocation) {
@@ -77,14 +95,18 @@ public final class Zones {
 
   private Zones(KeyHistory history) {
     this.history = history;
+    this.values = new HashMap<>(history.calls().size());
   }
 
   /** Checks a register. The verdict is unknown if a value may have been written twice. */
   public static Verdict check(KeyHistory recorded) {
     KeyHistory history = StartValue.toldApart(recorded);
-    return history.calls().stream().anyMatch(call -> call.action() instanceof Action.UnexplainedCas)
-        ? new UnexplainedCasCheck(history).check()
-        : check(history, order -> {});
+    for (Call call : history.calls()) {
+      if (call.action() instanceof Action.UnexplainedCas) {
+        return new UnexplainedCasCheck(history).check();
+      }
+    }
+    return check(history, order -> {});
   }
 
   /**
@@ -96,7 +118,6 @@ public final class Zones {
     Zones zones = new Zones(history);
     zones.findWriters();
     if (zones.verdict == null) {
-      zones.dropUnobservedUpdates();
       zones.linkValues();
     }
     Verdict verdict = zones.verdict == null ? zones.checkChains() : zones.verdict;
@@ -106,62 +127,75 @@ public final class Zones {
     return verdict;
   }
 
-  /** Finds the writer of each value. An indeterminate update counts only if its value was seen. */
+  private RegisterValue valueOf(Object value) {
+    return values.computeIfAbsent(value, RegisterValue::new);
+  }
+
+  /** Appends to a list. Most lists stay empty, so they begin as the shared empty one. */
+  private static List<Call> plus(List<Call> calls, Call call) {
+    List<Call> longer = calls.isEmpty() ? new ArrayList<>(2) : calls;
+    longer.add(call);
+    return longer;
+  }
+
+  /** Finds the writer and the readers of each value. */
   private void findWriters() {
-    Map<Object, List<Call>> indeterminate = new HashMap<>();
-    Deque<Object> seenValues = new ArrayDeque<>();
+    boolean allCertain = true;
     for (Call call : history.calls()) {
+      allCertain &= call.certain();
+      RegisterValue value = valueOf(call.valueAfter());
       if (call.action().isReadOnly()) {
-        readers.computeIfAbsent(call.valueBefore(), v -> new ArrayList<>()).add(call);
-        seenValues.add(nonNull(call.valueBefore()));
+        if (value.readers.isEmpty()) {
+          readValues.add(value);
+        }
+        value.readers = plus(value.readers, call);
       } else if (!call.certain()) {
-        indeterminate.computeIfAbsent(call.valueAfter(), v -> new ArrayList<>()).add(call);
-      } else if (call.valueAfter() == null || writers.put(call.valueAfter(), call) != null) {
-        verdict = repeatedValue(call.valueAfter());
+        value.candidates = plus(value.candidates, call);
+      } else if (value.value == null || value.writer != null) {
+        verdict = repeatedValue(value.value);
         return;
+      } else {
+        value.writer = call;
+        writtenValues.add(value);
       }
     }
-    for (Call writer : writers.values()) {
-      if (writer.action() instanceof Action.CompareAndSet cas) {
-        seenValues.add(nonNull(cas.expected()));
-      }
+    if (!allCertain) {
+      keepObservedUpdates();
     }
-    Set<Object> done = new HashSet<>();
-    while (!seenValues.isEmpty()) {
-      Object value = nullable(seenValues.poll());
-      if (!done.add(value)) {
+  }
+
+  /** An indeterminate update counts only if its value was seen. The others prove nothing. */
+  private void keepObservedUpdates() {
+    List<RegisterValue> seen = new ArrayList<>(readValues);
+    writtenValues.forEach(value -> addExpected(value.writer, seen));
+    for (int i = 0; i < seen.size(); i++) {
+      RegisterValue value = seen.get(i);
+      if (value.candidates.isEmpty()) {
         continue;
       }
-      List<Call> candidates = indeterminate.getOrDefault(value, List.of());
-      if (candidates.isEmpty()) {
-        continue;
-      }
-      if (value == null || candidates.size() > 1 || writers.containsKey(value)) {
-        verdict = repeatedValue(value);
+      if (value.value == null || value.candidates.size() > 1 || value.writer != null) {
+        verdict = repeatedValue(value.value);
         return;
       }
-      writers.put(value, candidates.get(0));
-      if (candidates.get(0).action() instanceof Action.CompareAndSet cas) {
-        seenValues.add(nonNull(cas.expected()));
+      value.writer = value.candidates.getFirst();
+      value.candidates = List.of();
+      addExpected(value.writer, seen);
+    }
+    List<Call> calls = new ArrayList<>(history.calls());
+    calls.removeIf(call -> !call.certain() && valueOf(call.valueAfter()).writer != call);
+    history = history.withCalls(calls);
+    writtenValues.clear();
+    for (Call call : calls) {
+      if (!call.action().isReadOnly()) {
+        writtenValues.add(valueOf(call.valueAfter()));
       }
     }
   }
 
-  /** Drops the indeterminate updates whose value nobody saw, since they prove nothing. */
-  private void dropUnobservedUpdates() {
-    history =
-        history.withCalls(
-            history.calls().stream()
-                .filter(call -> call.certain() || writers.get(call.valueAfter()) == call)
-                .toList());
-  }
-
-  private static Object nonNull(Object value) {
-    return value == null ? NIL : value;
-  }
-
-  private static Object nullable(Object value) {
-    return value == NIL ? null : value;
+  private void addExpected(Call update, List<RegisterValue> seen) {
+    if (update.action() instanceof Action.CompareAndSet cas) {
+      seen.add(valueOf(cas.expected()));
+    }
   }
 
   private static Verdict repeatedValue(Object value) {
@@ -173,49 +207,48 @@ public final class Zones {
 
   /** Links each value to the compare-and-set that replaced it, and finds simple anomalies. */
   private void linkValues() {
-    for (Map.Entry<Object, List<Call>> entry : readers.entrySet()) {
-      for (Call reader : entry.getValue()) {
+    for (RegisterValue value : readValues) {
+      for (Call reader : value.readers) {
         if (reader.action() instanceof Action.FailedCas cas
             && Objects.equals(cas.expected(), cas.seen())) {
           verdict = invalid(ZoneExplanation.failedOnExpectedValue(history, reader));
           return;
         }
       }
-      if (entry.getKey() != null && !writers.containsKey(entry.getKey())) {
-        verdict = invalid(ZoneExplanation.neverWritten(history, entry.getValue().get(0)));
+      if (value.isUnwritten()) {
+        verdict = invalid(ZoneExplanation.neverWritten(history, value.readers.getFirst()));
         return;
       }
     }
-    for (Call call : history.calls()) {
-      if (!(call.action() instanceof Action.CompareAndSet cas)
-          || writers.get(cas.value()) != call) {
+    for (RegisterValue value : writtenValues) {
+      if (!(value.writer.action() instanceof Action.CompareAndSet cas)) {
         continue;
       }
-      if (cas.expected() != null && !writers.containsKey(cas.expected())) {
-        verdict = invalid(ZoneExplanation.neverWritten(history, call));
+      RegisterValue expected = valueOf(cas.expected());
+      if (expected.isUnwritten()) {
+        verdict = invalid(ZoneExplanation.neverWritten(history, value.writer));
         return;
       }
-      Call other = successors.put(cas.expected(), call);
-      if (other != null) {
-        verdict = invalid(ZoneExplanation.lostUpdate(history, other, call));
+      if (expected.successor != null) {
+        verdict =
+            invalid(ZoneExplanation.lostUpdate(history, expected.successor.writer, value.writer));
         return;
       }
+      expected.successor = value;
     }
   }
 
   private Verdict checkChains() {
     List<ZoneChain> chains = new ArrayList<>();
-    chains.add(chainFrom(null, null));
-    for (Call call : history.calls()) {
-      if (call.action() instanceof Action.Write write && writers.get(write.value()) == call) {
-        chains.add(chainFrom(write.value(), call));
+    chains.add(chainFrom(valueOf(null)));
+    for (RegisterValue value : writtenValues) {
+      if (value.writer.action() instanceof Action.Write) {
+        chains.add(chainFrom(value));
       }
     }
-    for (Call call : history.calls()) {
-      if (call.action() instanceof Action.CompareAndSet cas
-          && writers.get(cas.value()) == call
-          && !valuesInChains.contains(cas.value())) {
-        return invalid(ZoneExplanation.cycle(history, cycleFrom(call)));
+    for (RegisterValue value : writtenValues) {
+      if (!value.isInChain) {
+        return invalid(ZoneExplanation.cycle(history, cycleFrom(value.writer)));
       }
     }
     for (ZoneChain chain : chains) {
@@ -230,25 +263,18 @@ public final class Zones {
     return checkOrderOfChains(chains);
   }
 
-  /** Returns the chain that begins with {@code value}. Its writer is null for the initial value. */
-  private ZoneChain chainFrom(Object value, Call firstWriter) {
-    List<Call> calls = new ArrayList<>();
-    Object current = value;
-    Call writer = firstWriter;
-    while (true) {
-      valuesInChains.add(current);
-      if (writer != null) {
-        calls.add(writer);
+  /** Returns the chain that begins with a value. The initial value has no writer. */
+  private static ZoneChain chainFrom(RegisterValue first) {
+    List<Call> calls = new ArrayList<>(1 + first.readers.size());
+    for (RegisterValue value = first; value != null; value = value.successor) {
+      value.isInChain = true;
+      if (value.writer != null) {
+        calls.add(value.writer);
       }
       // Readers are in the order of their invocations: if any order fits the times, this one does.
-      calls.addAll(readers.getOrDefault(current, List.of()));
-      writer = successors.get(current);
-      if (writer == null) {
-        break;
-      }
-      current = writer.valueAfter();
+      calls.addAll(value.readers);
     }
-    int firstReturn = firstWriter == null ? BEGINNING : Call.NEVER;
+    int firstReturn = first.writer == null ? BEGINNING : Call.NEVER;
     int lastInvocation = BEGINNING;
     for (Call call : calls) {
       firstReturn = Math.min(firstReturn, call.end());
@@ -262,7 +288,7 @@ public final class Zones {
     Call call = first;
     do {
       cycle.add(call);
-      call = writers.get(call.valueBefore());
+      call = valueOf(call.valueBefore()).writer;
     } while (call != first);
     return cycle;
   }
@@ -284,7 +310,7 @@ public final class Zones {
       }
       order.addAll(chain.calls());
     }
-    return LinearizationValidator.findFlaw(history.model(), history.calls(), order).isEmpty()
+    return LinearizationValidator.findFlaw(history, order).isEmpty()
         ? new Verdict.Valid(order)
         : new Verdict.Unknown(
             "zones found no contradiction and no linearization: please report this bug");

@@ -30,6 +30,9 @@ public final class Calls {
   /** The calls at the places of their invocations. */
   private Call[] byStart;
 
+  /** The key of each of those calls. */
+  private KeyHistory[] keyByStart;
+
   /** The keys that are sets, if the model also has registers. */
   private Set<Object> setKeys = Set.of();
 
@@ -133,6 +136,7 @@ public final class Calls {
       setKeys = setKeys(ops);
     }
     byStart = new Call[ops.size()];
+    keyByStart = new KeyHistory[ops.size()];
     for (int place = 0; place < ops.size(); place++) {
       if (ops.get(place).byClient()) {
         try {
@@ -143,10 +147,13 @@ public final class Calls {
       }
     }
     pending.values().forEach(open -> open.forEach(call -> add(call, null, Call.NEVER)));
-    for (Call call : byStart) {
-      if (call != null) {
-        byKey.get(call.key()).calls().add(call);
+    for (int start = 0; start < byStart.length; start++) {
+      if (byStart[start] != null) {
+        keyByStart[start].calls().add(byStart[start]);
       }
+      // An array this large is collected late, and until then it would keep what it refers to.
+      byStart[start] = null;
+      keyByStart[start] = null;
     }
     return List.copyOf(byKey.values());
   }
@@ -212,7 +219,7 @@ public final class Calls {
             .add(new Call(invocation, completion, attempted, start, end));
       }
     }
-    key(invocation.key());
+    keyByStart[start] = key(invocation.key());
   }
 
   /** A key that nobody updates is a set if a read of it returns a collection. */
@@ -250,7 +257,7 @@ public final class Calls {
     Op invocation = pendingCall.invocation();
     Operation operation = Operation.of(invocation, completion);
     Object key = EdnValues.copy(model.key(operation));
-    key(key);
+    keyByStart[pendingCall.start()] = key(key);
     byStart[pendingCall.start()] =
         new Call(
             invocation.withKey(key, invocation.value()),

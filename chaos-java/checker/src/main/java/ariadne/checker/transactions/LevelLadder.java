@@ -47,7 +47,7 @@ public final class LevelLadder {
 
   /** Returns valid, after it has executed the transactions in the order that was found. */
   static Verdict valid(KeyHistory history, List<Call> order) {
-    if (LinearizationValidator.findFlaw(history.model(), history.calls(), order).isPresent()) {
+    if (LinearizationValidator.findFlaw(history, order).isPresent()) {
       throw new IllegalStateException(
           "the order found for the transactions does not explain them: please report this bug");
     }
