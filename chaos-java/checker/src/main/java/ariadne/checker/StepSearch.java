@@ -53,7 +53,7 @@ final class StepSearch {
 
   private CheckerReport check(long since) {
     List<KeyHistory> keys = Calls.byKey(history, model);
-    List<Verdict> verdicts = new ParallelSearch(budget, options, since).run(keys);
+    List<Verdict> verdicts = new ParallelSearch(budget, options, since).runUntilInvalid(keys);
     List<KeyFailure> failures = new ArrayList<>();
     List<List<Call>> orders = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {
@@ -90,21 +90,19 @@ final class StepSearch {
   }
 
   private Verdict explainedInTime(KeyHistory key, Verdict.Invalid invalid) {
-    return new Verdict.Invalid(
-        () ->
-            model
-                .within(EXPLANATION_NANOS + GRACE_NANOS, invalid::counterexample)
-                .orElseGet(
-                    () ->
-                        new Counterexample(
-                            key.key(),
-                            AnomalyKind.ORDER,
-                            CallFormatter.sentence(
-                                key,
-                                "no order of the %,d operations explains all their answers."
-                                    .formatted(key.calls().size())),
-                            null,
-                            List.of())));
+    return new Verdict.Invalid(() ->
+        model
+            .within(EXPLANATION_NANOS + GRACE_NANOS, invalid::counterexample)
+            .orElseGet(() ->
+                new Counterexample(
+                    key.key(),
+                    AnomalyKind.ORDER,
+                    CallFormatter.sentence(
+                        key,
+                        "no order of the %,d operations explains all their answers."
+                            .formatted(key.calls().size())),
+                    null,
+                    List.of())));
   }
 
   private CheckerReport report(

@@ -7,16 +7,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Any {@link Model}. Its states get their numbers when the search first comes to them. */
+@SuppressWarnings("ReferenceEquality") // a state that is returned itself needs no lookup
 final class ModelAutomaton implements Automaton {
   /** Of a state in both tables, without what it holds. */
   private static final int STATE_BYTES = 150;
 
   private final List<Action> actions;
   private final SearchMemory memory;
-  private final Map<Optional<Object>, Integer> numbers = new HashMap<>();
+  private final Map<Object, Integer> numbers = new HashMap<>();
   private final List<Object> states = new ArrayList<>();
 
   ModelAutomaton(Model model, List<Action> actions, SearchMemory memory) {
@@ -26,7 +26,7 @@ final class ModelAutomaton implements Automaton {
   }
 
   private int number(Object state) {
-    Integer known = numbers.putIfAbsent(Optional.ofNullable(state), states.size());
+    Integer known = numbers.putIfAbsent(state, states.size());
     if (known != null) {
       return known;
     }
@@ -37,7 +37,8 @@ final class ModelAutomaton implements Automaton {
 
   @Override
   public int step(int state, int op) {
-    Object after = SequentialModel.stepFrom(states.get(state), actions.get(op));
-    return after == Model.IMPOSSIBLE ? -1 : number(after);
+    Object before = states.get(state);
+    Object after = SequentialModel.stepFrom(before, actions.get(op));
+    return after == Model.IMPOSSIBLE ? -1 : after == before ? state : number(after);
   }
 }

@@ -4,6 +4,7 @@ import ariadne.checker.checks.LinearizationValidator;
 import ariadne.checker.model.Call;
 import ariadne.checker.model.KeyHistory;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -26,6 +27,14 @@ public final class RegisterSearch {
 
   private RegisterSearch() {}
 
+  /** Returns a {@code timeIsUp} for one search that also ends it after about so many steps. */
+  public static BooleanSupplier orAfterSteps(BooleanSupplier timeIsUp, long maxSteps) {
+    AtomicLong steps = new AtomicLong();
+    return () ->
+        steps.addAndGet(DepthFirstSearch.STEPS_PER_TIME_CHECK) >= maxSteps
+            || timeIsUp.getAsBoolean();
+  }
+
   /**
    * Searches for a linearization.
    *
@@ -47,7 +56,7 @@ public final class RegisterSearch {
   }
 
   private static SearchResult validated(KeyHistory history, List<Call> order) {
-    return LinearizationValidator.findFlaw(history.model(), history.calls(), order).isEmpty()
+    return LinearizationValidator.findFlaw(history, order).isEmpty()
         ? new SearchResult.Linearizable(order)
         : new SearchResult.Undecided(
             "the order that the search found is not a linearization: please report this bug");
