@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"fmt"
 	"os"
+	"strings"
 	"testing"
 	"time"
 )
@@ -12,21 +13,34 @@ import (
 // Porcupine's own tests. Answers with the verdict, and with the nanoseconds that CheckEvents and
 // CheckOperations took.
 func TestTakeTurns(t *testing.T) {
-	histories := map[string][]Event{}
+	var name string
+	var model Model
+	var events []Event
 	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
-		name := lines.Text()
-		if histories[name] == nil {
-			histories[name] = parseJepsenLog(name)
+		if name != lines.Text() {
+			name = lines.Text()
+			model, events = parse(name)
 		}
-		events := histories[name]
 		operations := toOperations(events)
 		begin := time.Now()
-		linearizable := CheckEvents(etcdModel, events)
+		linearizable := CheckEvents(model, events)
 		middle := time.Now()
-		CheckOperations(etcdModel, operations)
+		CheckOperations(model, operations)
 		end := time.Now()
 		fmt.Println(linearizable, middle.Sub(begin).Nanoseconds(), end.Sub(middle).Nanoseconds())
 	}
+}
+
+// Parses and checks the file that $HISTORY names, so that the whole process can be timed.
+func TestOneFile(t *testing.T) {
+	fmt.Println(CheckEvents(parse(os.Getenv("HISTORY"))))
+}
+
+func parse(name string) (Model, []Event) {
+	if strings.HasSuffix(name, ".log") {
+		return etcdModel, parseJepsenLog(name)
+	}
+	return kvModel, parseKvLog(name)
 }
 
 func toOperations(events []Event) []Operation {
