@@ -79,9 +79,11 @@ public final class EtcdPeer implements Peer {
         .findFirst();
   }
 
-  private List<String> command(ClusterSetup setup) throws IOException {
+  private List<String> command(ClusterSetup setup) {
     return new ArrayList<>(
-        ours ? setup.etcdCommand() : List.of(program().orElseThrow().toAbsolutePath().toString()));
+        ours
+            ? setup.ariadneCommand("etcd")
+            : List.of(program().orElseThrow().toAbsolutePath().toString()));
   }
 
   @Override

@@ -1,10 +1,7 @@
 package ariadne.bench.peer;
 
 import ariadne.command.ChildJvm;
-import ariadne.command.Main;
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,10 +26,6 @@ public record ClusterSetup(
           "java.base/java.nio",
           "java.base/java.util",
           "java.base/java.lang");
-
-  /** What Ariadne's launchers give to the JIT compiler of a node. */
-  public static final List<String> COMPILER_OPTIONS =
-      List.of("-XX:MaxInlineLevel=6", "-XX:InlineSmallCode=800", "-XX:FreqInlineSize=120");
 
   /**
    * The command of a JVM with the benchmark's class path. The options are the same for every peer.
@@ -65,24 +58,22 @@ public record ClusterSetup(
     return processes;
   }
 
-  /** The command of a JVM with only the class path of an Ariadne node. */
-  public List<String> ariadneCommand(String... arguments) throws IOException {
-    List<String> command = jvmCommand();
-    command.addAll(COMPILER_OPTIONS);
-    command.addAll(List.of("-cp", classPath("node-java/node"), Main.class.getName()));
-    command.addAll(List.of(arguments));
-    return command;
-  }
-
-  /** The command of {@code ./ariadne etcd}, without its flags. */
-  public List<String> etcdCommand() throws IOException {
-    List<String> command = jvmCommand();
-    command.add("--enable-native-access=ALL-UNNAMED");
-    if (Runtime.version().feature() >= 23) {
-      command.add("--sun-misc-unsafe-memory-access=allow");
+  /** The command of Ariadne's launcher, so that nodes run with the options that users get. */
+  public List<String> ariadneCommand(String... arguments) {
+    Path home = Path.of(System.getProperty("ariadne.home", ".")).toAbsolutePath();
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                "env",
+                "ARIADNE_NO_BUILD=yes",
+                "ARIADNE_HEAP=" + heap,
+                "JAVA_HOME=" + System.getProperty("java.home")));
+    if (flightRecording) {
+      String inherited = System.getenv().getOrDefault("JDK_JAVA_OPTIONS", "");
+      command.add("JDK_JAVA_OPTIONS=%s \"%s\"".formatted(inherited, recordingOption()));
     }
-    command.addAll(COMPILER_OPTIONS);
-    command.addAll(List.of("-cp", classPath("node-java/etcd"), Main.class.getName(), "etcd"));
+    command.add(home.resolve("ariadne").toString());
+    command.addAll(List.of(arguments));
     return command;
   }
 
@@ -95,23 +86,13 @@ public record ClusterSetup(
                 ChildJvm.collectorOption(),
                 "-XX:+ExitOnOutOfMemoryError"));
     if (flightRecording) {
-      command.add("-XX:StartFlightRecording=settings=profile,filename=" + dir.resolve("%p.jfr"));
+      command.add(recordingOption());
     }
     return command;
   }
 
-  private static String classPath(String module) throws IOException {
-    Path target =
-        Path.of(System.getProperty("ariadne.home", "."))
-            .toAbsolutePath()
-            .resolve(module)
-            .resolve("target");
-    try (DirectoryStream<Path> jars = Files.newDirectoryStream(target, "ariadne-*.jar")) {
-      for (Path jar : jars) {
-        return jar + File.pathSeparator + target.resolve("lib") + File.separator + "*";
-      }
-    }
-    throw new IOException("no jar in " + target + "; run ./ariadne, or mvn package");
+  private String recordingOption() {
+    return "-XX:StartFlightRecording=settings=profile,filename=" + dir.resolve("%p.jfr");
   }
 
   /** The directory of one node, created if needed. */

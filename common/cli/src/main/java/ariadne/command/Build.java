@@ -101,7 +101,7 @@ record Build(Path home, List<String> modules, BuildProducts products, boolean is
         Files.deleteIfExists(home.resolve(PAGE).resolve(CHECKER)); // It may be an older one.
       }
       writeClasses(NODE, "write-class-archive");
-      if (modules.equals(List.of("node-java/etcd")) && products != BuildProducts.JARS) {
+      if (modules.contains("node-java/etcd") && products != BuildProducts.JARS) {
         System.err.println("caching classes for faster starts (once per build, about 15 s) ...");
         writeClasses("node-java/etcd", "write-etcd-class-archive");
       } else if (modules.getFirst().matches("chaos-java/(lab|databases)")) {
