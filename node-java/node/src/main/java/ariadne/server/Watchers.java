@@ -27,7 +27,8 @@ import java.util.stream.Stream;
  * the next revision. Between two turns of the node nothing else is kept for a watcher.
  *
  * <p>A cursor at the tip has seen all changes, and is compared with each new one. The others read
- * the history a part at a time, so that a long history does not hold up the node.
+ * the history a part at a time, so that a long history does not hold up the node. Equal queries
+ * share a cursor, so a key with many watchers costs little more than one with a single one.
  */
 public class Watchers implements WatchService {
   /** Most revisions that all cursors together read from the history in a turn. */
@@ -65,7 +66,9 @@ public class Watchers implements WatchService {
 
   private static final class Cursor {
     final WatchQuery query;
-    final CompletableFuture<WatchEvents> future = new CompletableFuture<>();
+
+    /** Empty once the cursor has answered, or all its queries were cancelled. */
+    final Set<CompletableFuture<WatchEvents>> answers = new LinkedHashSet<>();
 
     /** At the tip this is only a bound: such a cursor may also wait for a revision to come. */
     long nextRevision;
@@ -77,6 +80,7 @@ public class Watchers implements WatchService {
 
     Cursor(WatchQuery query) {
       this.query = query;
+      this.nextRevision = query.fromRevision();
     }
 
     private boolean wantsKind(WatchEvent event) {
@@ -113,6 +117,8 @@ public class Watchers implements WatchService {
   /** Runs a task on the node's thread, and another turn after it. */
   private final Consumer<Runnable> nodeThread;
 
+  private final Map<WatchQuery, Cursor> byQuery = new HashMap<>();
+
   /** The cursors at the tip: of single keys, and of ranges. */
   private final Map<Bytes, Set<Cursor>> byKey = new HashMap<>();
 
@@ -139,19 +145,39 @@ public class Watchers implements WatchService {
 
   @Override
   public CompletableFuture<WatchEvents> next(WatchQuery query) {
-    Cursor cursor = new Cursor(query);
+    CompletableFuture<WatchEvents> answer = new CompletableFuture<>();
     nodeThread.accept(
         () -> {
-          cursor.nextRevision = query.fromRevision() == 0 ? seenRevision + 1 : query.fromRevision();
-          place(cursor);
+          Cursor cursor =
+              join(query.fromRevision() == 0 ? query.from(seenRevision + 1) : query, answer);
+          answer.exceptionally(
+              cancellation -> {
+                nodeThread.accept(() -> leave(cursor, answer));
+                return null;
+              });
         });
-    cursor.future.whenComplete(
-        (events, cancellation) -> {
-          if (cancellation != null) {
-            nodeThread.accept(() -> remove(cursor));
-          }
-        });
-    return cursor.future;
+    return answer;
+  }
+
+  /** A query for a compacted revision must be told so, even if an equal one has passed it. */
+  private Cursor join(WatchQuery query, CompletableFuture<WatchEvents> answer) {
+    Cursor cursor = byQuery.get(query);
+    if (cursor == null || query.fromRevision() < keys().firstChange()) {
+      cursor = new Cursor(query);
+      byQuery.put(query, cursor);
+    }
+    cursor.answers.add(answer);
+    if (cursor.answers.size() == 1) {
+      place(cursor);
+    }
+    return cursor;
+  }
+
+  private void leave(Cursor cursor, CompletableFuture<WatchEvents> answer) {
+    if (cursor.answers.remove(answer) && cursor.answers.isEmpty()) {
+      byQuery.remove(cursor.query, cursor);
+      remove(cursor);
+    }
   }
 
   @Override
@@ -166,8 +192,8 @@ public class Watchers implements WatchService {
   }
 
   private void place(Cursor cursor) {
-    if (cursor.future.isDone()) {
-      return; // It was cancelled.
+    if (cursor.answers.isEmpty()) {
+      return; // It has answered.
     } else if (cursor.nextRevision <= seenRevision) {
       behind.add(cursor);
     } else if (cursor.query.keys().isSingle()) {
@@ -249,7 +275,14 @@ public class Watchers implements WatchService {
 
   private void complete(Cursor cursor) {
     remove(cursor);
-    cursor.future.complete(new WatchEvents(cursor.found, seenRevision + 1, keys().revision(), 0));
+    answer(cursor, new WatchEvents(cursor.found, seenRevision + 1, keys().revision(), 0));
+  }
+
+  private void answer(Cursor cursor, WatchEvents events) {
+    byQuery.remove(cursor.query, cursor);
+    List<CompletableFuture<WatchEvents>> answers = List.copyOf(cursor.answers);
+    cursor.answers.clear();
+    answers.forEach(answer -> answer.complete(events));
   }
 
   /** Answers with the events up to a large revision, unless it has none for this cursor. */
@@ -260,7 +293,7 @@ public class Watchers implements WatchService {
     KeyTable copy = copyOfKeys.get();
     List<WatchEvent> events =
         new LazyEvents(() -> Stream.concat(cursor.found.stream(), cursor.eventsAt(copy, revision)));
-    cursor.future.complete(new WatchEvents(events, revision + 1, copy.revision(), 0));
+    answer(cursor, new WatchEvents(events, revision + 1, copy.revision(), 0));
     return true;
   }
 
@@ -287,7 +320,7 @@ public class Watchers implements WatchService {
     KeyTable keys = keys();
     if (cursor.nextRevision < keys.firstChange()) {
       long oldest = keys.firstChange();
-      cursor.future.complete(new WatchEvents(List.of(), oldest, seenRevision, oldest));
+      answer(cursor, new WatchEvents(List.of(), oldest, seenRevision, oldest));
       return 1;
     }
     int read = 0;
@@ -302,7 +335,7 @@ public class Watchers implements WatchService {
       cursor.nextRevision++;
     }
     if (!cursor.found.isEmpty()) {
-      cursor.future.complete(new WatchEvents(cursor.found, cursor.nextRevision, seenRevision, 0));
+      answer(cursor, new WatchEvents(cursor.found, cursor.nextRevision, seenRevision, 0));
     }
     return read;
   }

@@ -255,6 +255,36 @@ class WatchersTest {
     assertThat(next.join().compactedRevision()).isEqualTo(4);
   }
 
+  @Test
+  void equalQueriesShareOneAnswerAndAreCancelledSeparately() {
+    WatchedNode node = new WatchedNode();
+    CompletableFuture<WatchEvents> cancelled = node.watchers.next(ALL_AFTER_NOW);
+    CompletableFuture<WatchEvents> first = node.watchers.next(ALL_AFTER_NOW);
+    node.turn();
+    cancelled.cancel(false);
+    CompletableFuture<WatchEvents> second = node.watchers.next(ALL_AFTER_NOW);
+    node.turn();
+    node.apply(List.of(new Command.Transact(Txn.of(new KeyPut(key(0), key(1))))), 1);
+    node.turn();
+    assertThat(first.resultNow().events()).hasSize(1);
+    assertThat(second.resultNow()).isSameAs(first.resultNow());
+    assertThat(node.watchers.isWatched()).isFalse();
+  }
+
+  @Test
+  void aQueryForACompactedRevisionDoesNotJoinAnEqualOneThatHasPassedIt() {
+    WatchedNode node = new WatchedNode();
+    WatchQuery query = new WatchQuery(KeyRange.of(key(1)), 2, true, true, false, 1000);
+    CompletableFuture<WatchEvents> early = node.watchers.next(query);
+    node.turn();
+    Command put = new Command.Transact(Txn.of(new KeyPut(key(0), key(1))));
+    node.apply(List.of(put, put, new Command.Compact(3)), 3);
+    CompletableFuture<WatchEvents> late = node.watchers.next(query);
+    node.turn();
+    assertThat(early).isNotDone();
+    assertThat(late.resultNow().compactedRevision()).isEqualTo(3);
+  }
+
   /** Patroni does that, and never heard of its first leader. */
   @Test
   void anEmptyStoreCanBeWatchedFromItsFirstRevision() {
