@@ -48,6 +48,7 @@ final class ChangeLog {
   private long hash;
   private long compactedBytes;
   private long compactedHash;
+  private long freedBytes;
 
   /** An independent copy. */
   ChangeLog copy() {
@@ -64,6 +65,7 @@ final class ChangeLog {
     copy.hash = hash;
     copy.compactedBytes = compactedBytes;
     copy.compactedHash = compactedHash;
+    copy.freedBytes = freedBytes;
     return copy;
   }
 
@@ -141,6 +143,10 @@ final class ChangeLog {
     return compacted - freed;
   }
 
+  long garbageBytes() {
+    return compactedBytes - freedBytes;
+  }
+
   /** Revision of the oldest entry. */
   long oldestRevision() {
     return revision(freed);
@@ -152,6 +158,7 @@ final class ChangeLog {
 
   /** Removes the oldest entry. */
   void free() {
+    freedBytes = part(freed).bytes[(int) (freed & PART - 1)];
     freed++;
     if ((freed & PART - 1) == 0) {
       parts.removeFirst();

@@ -138,9 +138,9 @@ public final class KeyTable {
     return bytes + changes.bytes();
   }
 
-  /** Number of changes that are compacted, and whose memory is not free yet. */
-  long garbage() {
-    return changes.garbage();
+  /** Heap of the changes that are compacted and not freed yet. */
+  long garbageBytes() {
+    return changes.garbageBytes();
   }
 
   int pages() {
@@ -261,8 +261,8 @@ public final class KeyTable {
     free(FREED_PER_CHANGE);
   }
 
-  /** Frees the memory of compacted versions. */
-  private void free(int count) {
+  /** Frees the memory of at most this many compacted versions. The state stays the same. */
+  public void free(int count) {
     for (int i = 0; i < count && changes.garbage() > 0; i++) {
       old.remove(changes.oldestKey(), changes.oldestRevision());
       changes.free();

@@ -385,6 +385,11 @@ public class Store {
     return entries.bytes() + sessions.bytes() + leases.bytes();
   }
 
+  /** As {@link #bytes}, with the compacted versions that this node has not freed yet. */
+  public long heldBytes() {
+    return bytes() + entries.garbageBytes();
+  }
+
   /** Number of keys. */
   public long keys() {
     return entries.size();

@@ -173,7 +173,11 @@ class KeyTableTest {
       entries.put(key(0), key(i), new Position(7000 + i, 0));
       entries.compact(entries.revision());
     }
-    assertThat(entries.garbage()).isLessThan(20);
+    assertThat(entries.garbageBytes()).isBetween(1L, 1000L);
+    long hash = entries.hash();
+    entries.free(Integer.MAX_VALUE);
+    assertThat(entries.garbageBytes()).isZero();
+    assertThat(entries.hash()).isEqualTo(hash);
     assertThat(entries.bytes()).isEqualTo(restored(entries).bytes());
   }
 

@@ -36,6 +36,7 @@ final class CallMemory {
   private final Executor builders;
   private final Set<CompletableFuture<Void>> waiting = ConcurrentHashMap.newKeySet();
   private final AtomicLong reservedBytes = new AtomicLong();
+  private volatile boolean large;
   private volatile boolean ended;
 
   CallMemory(ReadBudget budget, ResponseEncoding encoding) {
@@ -67,6 +68,7 @@ final class CallMemory {
 
   /** Runs long work on another thread, unless the client has left by then. */
   <T> CompletableFuture<T> compute(Supplier<T> work) {
+    large = true;
     return CompletableFuture.supplyAsync(
         () -> {
           if (ended) {
@@ -77,15 +79,17 @@ final class CallMemory {
         builders);
   }
 
-  /** Where to send a call's only response. Printing large JSON would stall the port's thread. */
+  /**
+   * Where to build and send a call's only response. A large one would stall the port's thread, and
+   * its objects would reach the old generation while they wait for that thread.
+   */
   Executor sender(Executor portThread) {
-    return encoding == ResponseEncoding.JSON
-        ? task -> (reservedBytes.get() > 0 ? builders : portThread).execute(task)
-        : portThread;
+    return task -> (large && builders == BUILDERS ? builders : portThread).execute(task);
   }
 
   /** As {@link ReadBudget#reserve}. It also fails when the client leaves. */
   CompletableFuture<Void> reserve(long bytes, boolean mayTimeOut) {
+    large = true;
     CompletableFuture<Void> granted = budget.reserve(bytes, mayTimeOut);
     waiting.add(granted);
     granted.whenComplete((done, failure) -> waiting.remove(granted));

@@ -51,6 +51,9 @@ final class ClientPort implements Closeable {
   /** Of all headers of a request, as Go's servers allow. Some clients send tokens. */
   private static final int HEADER_BYTES = 1 << 20;
 
+  /** Without a fixed flow-control window, gRPC would ping its clients all the time to size one. */
+  private static final int WINDOW_BYTES = 4 << 20;
+
   /** A connection without requests is kept, so a client that is gone must be found out. */
   private static final int PROBE_SECONDS = 30;
 
@@ -181,6 +184,7 @@ final class ClientPort implements Closeable {
   private static NettyServerBuilder longLivedGrpc(ServiceFlags flags) {
     return NettyServerBuilder.forAddress(new LocalAddress(ClientPort.class))
         .maxInboundMetadataSize(HEADER_BYTES)
+        .flowControlWindow(WINDOW_BYTES)
         .maxConcurrentCallsPerConnection(flags.maxConcurrentStreams())
         // A client that asks often whether we are there must not lose its connection.
         .permitKeepAliveTime(0, TimeUnit.SECONDS)
@@ -240,6 +244,7 @@ final class ClientPort implements Closeable {
    * @throws BadInput when a port is in use
    */
   void start() throws IOException {
+    PortThread.startAll();
     for (GrpcServer server : grpcServers) {
       server.start();
     }

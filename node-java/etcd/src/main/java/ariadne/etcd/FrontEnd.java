@@ -36,6 +36,7 @@ final class FrontEnd implements Closeable {
   private final ClusterNodes nodes;
   private final AutoCompaction compaction;
   private final LeaderWatch leaderWatch = new LeaderWatch();
+  private final HeapTrimmer trimmer = HeapTrimmer.ofJvm();
   private final ClientPort port;
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
@@ -98,6 +99,11 @@ final class FrontEnd implements Closeable {
             new Monitoring(nodes, new Metrics(headers, node.metrics(), forces, calls)));
     port.start();
     timer.scheduleWithFixedDelay(this::updateStatus, 0, STATUS_MILLIS, TimeUnit.MILLISECONDS);
+    timer.scheduleWithFixedDelay(
+        () -> node.heldBytes().thenAcceptAsync(trimmer::tick, timer),
+        0,
+        STATUS_MILLIS,
+        TimeUnit.MILLISECONDS);
   }
 
   /** Keeps the term of the headers new, and says once that this member serves. */

@@ -84,7 +84,7 @@ class LeaseApi extends LeaseGrpc.LeaseImplBase {
 
   /** The renewals of one stream. Each is answered as soon as it is confirmed. */
   private final class Renewals implements StreamObserver<LeaseKeepAliveRequest> {
-    private final Executor thread = Responses.thread();
+    private final Executor thread = Responses.executor();
     private final StreamObserver<LeaseKeepAliveResponse> response;
     private int pending;
     private boolean requestsEnded;

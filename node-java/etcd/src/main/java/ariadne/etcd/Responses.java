@@ -13,6 +13,7 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -44,37 +45,42 @@ final class Responses {
       result = CompletableFuture.failedFuture(e);
     }
     result
-        .whenCompleteAsync(
+        .handleAsync(
             (done, failure) -> {
+              // Whoever cancels many large reads must not make this node build them all.
               if (((ServerCallStreamObserver<T>) response).isCancelled()) {
-                return; // Whoever cancels many large reads must not make this thread build them
-                // all.
-              }
-              T message;
-              try {
-                message = failure == null ? toResponse.apply(done) : null;
-              } catch (StatusRuntimeException e) {
-                response.onError(e);
-                return;
-              }
-              if (failure != null) {
+                return null;
+              } else if (failure != null) {
                 response.onError(cause(failure));
               } else {
-                response.onNext(message);
+                response.onNext(toResponse.apply(done));
                 response.onCompleted();
               }
+              return null;
             },
-            memory.sender(thread()))
-        .whenComplete((done, failure) -> memory.releaseAll());
+            memory.sender(executor()))
+        .whenComplete(
+            (sent, failure) -> {
+              memory.releaseAll();
+              if (failure != null) {
+                response.onError(cause(failure));
+              }
+            });
   }
 
   /**
-   * The thread that writes the responses to the present request. Nothing else may write one: the
+   * The thread that writes the responses of the present stream. Nothing else may write one: the
    * client could cancel meanwhile.
    */
   static ScheduledExecutorService thread() {
     ScheduledExecutorService given = THREAD.get();
     return given == null ? threadOfPort() : given;
+  }
+
+  /** Runs tasks on that {@link #thread}, which the node then wakes once for a batch of them. */
+  static Executor executor() {
+    PortThread port = PortThread.current();
+    return port == null || THREAD.get() != null ? thread() : port;
   }
 
   private static EventLoop threadOfPort() {

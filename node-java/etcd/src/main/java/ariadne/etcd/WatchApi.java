@@ -7,7 +7,6 @@ import ariadne.server.WatchService;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
-import java.util.concurrent.ScheduledExecutorService;
 
 /** etcd's Watch service. Each stream is a {@link WatchStream}. */
 final class WatchApi extends WatchGrpc.WatchImplBase {
@@ -29,15 +28,14 @@ final class WatchApi extends WatchGrpc.WatchImplBase {
 
   @Override
   public StreamObserver<WatchRequest> watch(StreamObserver<WatchResponse> responses) {
-    ScheduledExecutorService thread = Responses.thread();
     WatchStream stream =
         new WatchStream(
             watches,
             headers,
             (ServerCallStreamObserver<WatchResponse>) responses,
-            thread,
+            Responses.executor(),
             maxResponseBytes);
-    stream.open(thread, progressInterval);
+    stream.open(Responses.thread(), progressInterval);
     return stream;
   }
 }

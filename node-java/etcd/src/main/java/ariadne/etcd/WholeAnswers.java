@@ -102,9 +102,7 @@ final class WholeAnswers {
       }
       size = CompletableFuture.completedFuture(known);
     }
-    return size.thenCompose(measured -> reserve(txn, measured, memory))
-        .thenCompose(granted -> memory.compute(build))
-        .thenApply(response -> () -> response);
+    return size.thenCompose(measured -> reserve(txn, measured, memory)).thenApply(granted -> build);
   }
 
   private static CompletableFuture<Void> reserve(Txn txn, ResultSize size, CallMemory memory) {

@@ -13,6 +13,9 @@ final class MemoryQuota {
   /** Below this the warning is reset. */
   private static final int RESET_PERCENT = 70;
 
+  /** About a millisecond of work. Writes free versions too, but none may follow a compaction. */
+  private static final int FREED_PER_TICK = 1_000;
+
   private static final Logger LOG = LogManager.getLogger(MemoryQuota.class);
 
   private final Store store;
@@ -55,8 +58,9 @@ final class MemoryQuota {
         + config.remedies().moreMemory();
   }
 
-  /** Logs the warning once until memory is free again. */
-  void tick() {
+  /** Frees compacted versions, and logs the warning once until memory is free again. */
+  void tick(long ticks) {
+    store.entries().free(FREED_PER_TICK * (int) Math.min(ticks, Node.HEARTBEAT_TICKS));
     long percent = percent();
     if (!warned && percent >= WARNING_PERCENT) {
       warned = true;

@@ -132,6 +132,7 @@ public final class Node implements AutoCloseable {
   private final MembershipRequest membershipRequest;
   private final LeadershipTransfer leadershipTransfer;
   private final ConcurrentLinkedQueue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+  private final Runnable wakeup;
   private long nextTickNanos;
   private boolean maySkipTicks;
   private volatile boolean stopping;
@@ -152,6 +153,7 @@ public final class Node implements AutoCloseable {
       throws IOException, ChainException {
     this.config = config;
     this.environment = factory.environment(machine);
+    this.wakeup = environment.network()::wakeup;
     this.chain = chain;
     this.fetches = new ActiveFetches(config.retention());
     this.disk = factory.disk(chain);
@@ -304,10 +306,13 @@ public final class Node implements AutoCloseable {
         config.listen().address(),
         stateMachine.applied(),
         stateMachine.replica.acceptorState().promised());
-    while (!mayStop()) {
-      long waitNanos = nextTurnNanos() - environment.clock().nanoTime();
-      long longestMillis = tasks.isEmpty() ? (MAX_SKIPPED_TICKS + 1) * TICK_MILLIS : 0;
-      turn(Math.clamp(waitNanos / 1_000_000, 0, longestMillis));
+    Wakeups wakeups = Wakeups.defer(tasks::add);
+    try (wakeups) {
+      while (!mayStop()) {
+        long waitNanos = nextTurnNanos() - environment.clock().nanoTime();
+        long longestMillis = tasks.isEmpty() ? (MAX_SKIPPED_TICKS + 1) * TICK_MILLIS : 0;
+        turn(Math.clamp(waitNanos / 1_000_000, 0, longestMillis));
+      }
     }
     clientRequests.refuseAll("this node is stopping");
     frontEndClients.close("this node is stopping");
@@ -382,7 +387,7 @@ public final class Node implements AutoCloseable {
       serverPort.tick(now);
       clientRequests.expire(now);
       decidedHashes.tick(now);
-      memory.tick();
+      memory.tick(due);
       lowDisk.tick(now, snapshotter.disk(), archive.ownDisk());
       certificates.tick();
       frontEndClients.tick();
@@ -412,6 +417,11 @@ public final class Node implements AutoCloseable {
     CompletableFuture<StateImage> image = new CompletableFuture<>();
     execute(() -> image.complete(stateMachine.store.image()));
     return image;
+  }
+
+  /** The heap that the state holds, with compacted versions that are not freed yet. */
+  public CompletableFuture<Long> heldBytes() {
+    return CompletableFuture.supplyAsync(stateMachine.store::heldBytes, this::execute);
   }
 
   /** The members as this node has applied them, for a front end in the same process. */
@@ -449,7 +459,7 @@ public final class Node implements AutoCloseable {
   /** Runs a task on the node's thread. For any thread. */
   public void execute(Runnable task) {
     tasks.add(task);
-    environment.network().wakeup();
+    Wakeups.request(wakeup);
   }
 
   /** Whether this node was told to stop, and another one leads if it did. */
