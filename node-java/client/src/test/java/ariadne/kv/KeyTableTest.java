@@ -173,6 +173,10 @@ class KeyTableTest {
       entries.put(key(0), key(i), new Position(7000 + i, 0));
       entries.compact(entries.revision());
     }
+    checkFreeing(entries);
+  }
+
+  private static void checkFreeing(KeyTable entries) {
     assertThat(entries.garbageBytes()).isBetween(1L, 1000L);
     long hash = entries.hash();
     entries.free(Integer.MAX_VALUE);

@@ -132,7 +132,7 @@ public final class Node implements AutoCloseable {
   private final MembershipRequest membershipRequest;
   private final LeadershipTransfer leadershipTransfer;
   private final ConcurrentLinkedQueue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-  private final Runnable wakeup;
+  private final Runnable wakeup = this::wakeUp;
   private long nextTickNanos;
   private boolean maySkipTicks;
   private volatile boolean stopping;
@@ -153,7 +153,6 @@ public final class Node implements AutoCloseable {
       throws IOException, ChainException {
     this.config = config;
     this.environment = factory.environment(machine);
-    this.wakeup = environment.network()::wakeup;
     this.chain = chain;
     this.fetches = new ActiveFetches(config.retention());
     this.disk = factory.disk(chain);
@@ -462,6 +461,10 @@ public final class Node implements AutoCloseable {
     Wakeups.request(wakeup);
   }
 
+  private void wakeUp() {
+    environment.network().wakeup();
+  }
+
   /** Whether this node was told to stop, and another one leads if it did. */
   public boolean mayStop() {
     return stopping && leadershipTransfer.isDone(environment.clock().nanoTime());
@@ -470,7 +473,7 @@ public final class Node implements AutoCloseable {
   /** Ends {@link #run} soon, after another node leads. For any thread. */
   public void stop() {
     stopping = true;
-    environment.network().wakeup();
+    wakeUp();
   }
 
   @Override
