@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The rows as {@code bench.json}: an array. What does not apply is null. */
+/** Writes the rows as the array in {@code bench.json}. A field that does not apply is null. */
 public final class BenchResults {
   private BenchResults() {}
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
 
-/** One attempt at a scenario. Both times are 0 if there was no attempt. */
+/** The outcome of one attempt at a scenario. Both times are 0 if there was no attempt. */
 public record ScenarioResult(
     String name, ScenarioOutcome outcome, long startMillis, long endMillis) {
   /** The best comes first. */

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The nodes that the roles of a step mean.
+ * Resolves the roles that a step names, such as {@code minority}, to nodes.
  *
  * @param order the leader, then {@code follower1}, {@code follower2} and so on
  * @param candidate the node whose message ended the latest step that waited for a turn

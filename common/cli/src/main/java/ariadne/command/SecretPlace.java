@@ -1,7 +1,7 @@
 package ariadne.command;
 
 /**
- * The characters of a secret.
+ * The range of a text that holds a secret.
  *
  * @param name of its variable, flag or parameter
  */

@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 
-/** Writes an export. docs/database/chain.md specifies the formats. */
+/** Writes an export. node-java/STORAGE.md specifies the formats. */
 final class ExportWriter implements ChainVisitor {
   static final String MAGIC = "ariadne chain export ";
   static final int FORMAT = 1;

@@ -10,7 +10,10 @@ import ariadne.faults.FailoverCounts;
 import java.util.List;
 import java.util.Map;
 
-/** The types of a {@link RoundJournal}'s entries that exist for it alone. Times are the test's. */
+/**
+ * Groups the records that serve only as entries of a {@link RoundJournal}. Their times count from
+ * the start of the test.
+ */
 public final class JournalEntries {
   private JournalEntries() {}
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * The steps of a test.
+ * The steps that a test has played, for its list of scenarios and for a replay.
  *
  * @param attempts at the classic scenarios, or at the written steps of a schedule file
  * @param text a schedule file with all steps; empty if there were none

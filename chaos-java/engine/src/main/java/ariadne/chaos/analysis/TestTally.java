@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * The counts of one round or of several.
+ * The counts of one or more rounds, which decide whether a test has covered enough to pass.
  *
  * @param ok the operations that succeeded
  * @param faults those that took effect, by the name of their kind

@@ -4,7 +4,7 @@ import ariadne.command.BadInput;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** How long a message between nodes takes. */
+/** Draws the delay of each message between two Maelstrom nodes. */
 @FunctionalInterface
 interface Latency {
   /** The time of one message. */
