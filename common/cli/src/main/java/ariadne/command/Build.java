@@ -142,6 +142,7 @@ record Build(Path home, List<String> modules, BuildProducts products, boolean is
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.redirectInput(new File("/dev/null"));
     long began = System.currentTimeMillis();
+    boolean isFirst = !Files.exists(log);
     Process maven;
     try {
       maven = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
@@ -152,7 +153,9 @@ record Build(Path home, List<String> modules, BuildProducts products, boolean is
     Runtime.getRuntime().addShutdownHook(new Thread(maven::destroy)); // After Ctrl-C.
     if (!isTerminal) {
       System.err.println(
-          "building (the first time a minute or more, with packages to download) ...");
+          isFirst
+              ? "building (the first time a minute or more, with packages to download) ..."
+              : "building ...");
     }
     while (!maven.waitFor(500, TimeUnit.MILLISECONDS)) {
       long millis = System.currentTimeMillis() - began;
