@@ -9,8 +9,10 @@
    [jepsen.ariadne.scenarios :as scenarios])
   (:import
    (ariadne.chaos.evidence InjectedFault)
-   (ariadne.chaos.results FailureLead)
-   (ariadne.faults FaultKind Grudge)))
+   (ariadne.chaos.report TimeSpan)
+   (ariadne.chaos.results FailureLead NodeFault NodeFaults)
+   (ariadne.faults FaultKind Grudge)
+   (java.util Optional)))
 
 (defn lab-kind
   "The lab's FaultKind for an operation. The lab calls a fault that it does not know a program."
@@ -18,11 +20,8 @@
   (try (FaultKind/of (faults/ask :lab-kind op))
        (catch IllegalArgumentException _ FaultKind/PROGRAM)))
 
-(defn- affected-nodes [{:keys [op]}]
-  (faults/ask :nodes op))
-
-(defn- lab-fault [{:keys [op requested healed] :as fault}]
-  (InjectedFault. (lab-kind op) (vec (affected-nodes fault)) requested healed "" "" []))
+(defn- affected-nodes [{:keys [op skewed]}]
+  (into (set (faults/ask :nodes op)) skewed))
 
 (defn- grudge [op]
   (reduce (fn [cuts [node unheard]] (.plus cuts (Grudge/oneWay (vec unheard) [node])))
@@ -34,22 +33,40 @@
   [{:keys [kind op observed?] :as fault}]
   (if (= :partition kind)
     (.isolated (grudge op))
-    (vec (sort (set (affected-nodes (cond-> fault (not observed?) (update :op dissoc :effect))))))))
+    (vec (sort (affected-nodes (cond-> fault (not observed?) (update :op dissoc :effect)))))))
 
 (defn- cut-links
-  "The links of each partition, unless a ping crossed it."
-  [faults]
-  (into {} (for [{:keys [kind op] :as fault} faults
-                 :when (and (= :partition kind) (every? (comp zero? :replies) (vals (:effect op))))]
-             [(lab-fault fault)
-              (grudge op)])))
+  "The links of a partition, unless a ping crossed it."
+  [{:keys [kind op]}]
+  (when (and (= :partition kind) (every? (comp zero? :replies) (vals (:effect op))))
+    (grudge op)))
 
-(defn- changing-during?
-  "Whether a fault was being injected or healed during a call. That takes many ssh commands."
-  [{:keys [requested start end healed]} call]
-  (let [from (.invokedNanos call), to (max from (.returnedNanos call))]
-    (or (and (<= requested to) (< from start))
-        (and (< end to) (<= from healed)))))
+(defn- unmeasured-nodes
+  "The targets of a clock fault that were down when it began. It holds for them if they restart."
+  [{:keys [kind], {:keys [value effect]} :op} affected]
+  (when (and (= :clock kind) effect)
+    (remove (some-fn effect affected) (keys value))))
+
+(defn- on-node
+  "A fault with the times of one node. A pause ends with the process that it stopped."
+  [{:keys [kind start] :as fault} node all]
+  (reduce (fn [own kill] (merge-with min own {:end (:requested kill), :healed (:start kill)}))
+          (merge fault (get-in fault [:by-node node]))
+          (filter #(and (= :pause kind) (#{:kill :power} (:kind %)) (< start (:start %))
+                        (contains? (affected-nodes %) node))
+                  all)))
+
+(defn- node-faults
+  "The NodeFault of each observed fault on each of its nodes."
+  [all]
+  (for [{:keys [op requested healed] :as fault} all
+        :let [nodes (affected-nodes fault)
+              injected (InjectedFault. (lab-kind op) (vec nodes) requested healed "" "" [])]
+        node (concat (sort nodes) (unmeasured-nodes fault nodes))
+        :let [{:keys [start end healed]} (on-node fault node all)]]
+    (NodeFault. node injected (TimeSpan. requested (max start end healed))
+                (Optional/ofNullable (when (nodes node) (TimeSpan. start (max start end))))
+                (Optional/ofNullable (cut-links fault)))))
 
 (defn failure-lead
   "The FailureLead of the counterexample from Ariadne's checker, or nil."
@@ -57,25 +74,18 @@
   (let [{found :counterexample, :keys [history model]} (meta (:ariadne results))
         faults (coverage/windows ops)]
     (some-> found
-            (FailureLead/ofCounterexample history model (mapv lab-fault faults) (cut-links faults))
+            (FailureLead/ofCounterexample
+              history model (NodeFaults. (vec (node-faults faults)) (boolean (seq faults))))
             (.orElse nil))))
 
 (defn failure
   "Lines that name the anomaly, the node that answered, and the faults on that node. Without a
   counterexample from Ariadne's checker, the first alarm or unexplained exit; or nil."
   [ops results]
-  (let [found (:counterexample (meta (:ariadne results)))
-        faults (coverage/windows ops)]
-    (if-let [lead (failure-lead ops results)]
-      (concat (.lines lead)
-              (take 1 (for [fault faults
-                            call (if-let [wrong (.culprit found)] [wrong] (.operations found))
-                            :when (and (some (set (.nodes lead)) (affected-nodes fault))
-                                       (changing-during? fault call))]
-                        "A fault was just starting or ending, so it may have been inactive.")))
-      (or (seq (for [[node alarm] (take 1 (sort (some :alarms ops)))]
-                 (str "Divergence: " node " raised the alarm, because " alarm ".")))
-          (seq (map exits/sentence (take 1 (exits/unexplained ops))))))))
+  (or (some-> (failure-lead ops results) .lines seq)
+      (seq (for [[node alarm] (take 1 (sort (some :alarms ops)))]
+             (str "Divergence: " node " raised the alarm, because " alarm ".")))
+      (seq (map exits/sentence (take 1 (exits/unexplained ops))))))
 
 (defn limits
   "Pairs of a label and a text: what a pass did not test, and a stronger test."

@@ -47,29 +47,53 @@
     (boolean (some #(contains? (:confirmed-changes (second %)) change) later))
     (:observed? fault true)))
 
+(defn- ending
+  "When a fault's healing began, as :end, and when it was :healed, given the call that ends it."
+  [[stop stopped] history]
+  {:end    (:replaced-at stopped (:time (or stop (last history))))
+   :healed (:time (or stopped (last history)))})
+
+(def ^:private min-skew-seconds "A smaller offset may be an error of the reading." 0.05)
+
+(defn- skewed-later
+  "The targets of a clock fault that were down when it began, and had a wrong clock before its end."
+  [{:keys [value effect clock-offsets]} end later]
+  (let [readings (for [[call done] later
+                       :while (<= (:time call) end)
+                       reading (concat (:clock-offsets-before done)
+                                       (when (< (:time done) end) (:clock-offsets done)))]
+                   reading)]
+    (when (and clock-offsets (map? effect) (map? value))
+      (set (for [[node seconds] readings
+                 :when (and (contains? value node) (not (effect node))
+                            (<= min-skew-seconds (abs seconds)))]
+             node)))))
+
 (defn injected-faults
   "As `windows`, but also the faults that are not :observed?."
   [history]
   (for [[[request fault] & later] (take-while seq (iterate rest (nemesis-calls history)))
-        :let [{:keys [kind], lasts? :stop} (faults/started-by fault)]
+        :let [{:keys [kind per-node?], lasts? :stop} (faults/started-by fault)]
         :when (and kind (injected? fault))
-        :let [[stop stopped] (when lasts? (ending-call fault later))
-              [end healed] (if lasts?
-                             (map #(:time (or % (last history))) [stop stopped])
-                             (repeat (+ (:time fault) aftermath-nanos)))]]
-    {:kind      kind
-     :op        fault
-     :observed? (observed? fault later)
-     :requested (:time request)
-     :start     (:replaced-at fault (:time fault))
-     :end       (:replaced-at stopped end)
-     :healed    healed}))
+        :let [end-of #(ending (ending-call % later) history)
+              aftermath (+ (:time fault) aftermath-nanos)
+              ends (if lasts? (end-of fault) {:end aftermath, :healed aftermath})]]
+    (assoc ends
+           :kind      kind
+           :op        fault
+           :observed? (observed? fault later)
+           :requested (:time request)
+           :start     (:replaced-at fault (:time fault))
+           :skewed    (skewed-later fault (:end ends) later)
+           :by-node   (into {} (for [[node :as target] (when per-node? (:value fault))]
+                                 [node (end-of (assoc fault :value (conj {} target)))])))))
 
 (defn windows
   "The faults whose effect was observed, as {:kind :op :start :end}, in nanoseconds. A fault is
   active from :op, the completion of its operation, to the invocation of the one that ends it.
   It may also be active during those two operations: from :requested, and until :healed. A
-  partition that replaces another takes over from it at the time :replaced-at."
+  partition that replaces another takes over from it at the time :replaced-at. If the nodes are
+  healed one by one, :by-node has the :end and :healed of each. :skewed is from `skewed-later`."
   [history]
   (filter :observed? (injected-faults history)))
 
@@ -152,16 +176,17 @@
           (every? (comp zero? :ok) (vals by-fault)) "no operation succeeded during any fault")))
 
 (defn successes
-  "Counts the operations that began and succeeded during a fault. For each requested kind,
-  :by-fault has their number, :ok, and that of each single fault, :ok-per-fault. Faults without
-  an observed effect count only as :unobserved, and :ineffective describes each mechanism that has
-  only those. :by-clock-fault has the same counts for jumps and for drift.
+  "Counts the operations that succeeded, as :ok, and the :final-reads among them. For each requested
+  kind, :by-fault has the number that began and succeeded during its faults, :ok, and that of each
+  single fault, :ok-per-fault. Faults without an observed effect count only as :unobserved, and
+  :ineffective describes each mechanism that has only those. :by-clock-fault has the same counts
+  for jumps and for drift.
 
   The result is unknown if a kind that the user has `named` never took effect, or if faults were
   requested and nothing succeeded during any."
   [requested named history]
-  (let [ok (filter (fn [[_ op]] (and (= :ok (:type op)) (not (:last-read? op))))
-                   (conversions/calls history))
+  (let [all (filter #(= :ok (:type (second %))) (conversions/calls history))
+        ok (remove (comp :last-read? second) all)
         ok-during (fn [faults] (count (filter (fn [call] (some #(during? % call) faults)) ok)))
         injected (filter (comp (set requested) :kind) (injected-faults history))
         counts (fn [faults]
@@ -174,7 +199,8 @@
                           (for [c classes] [c (counts (filter #(= c (classify %)) injected))])))
         by-fault (counts-by :kind requested)
         why (when (seq requested) (why-unearned named injected by-fault))]
-    (cond-> {:valid? true, :ok (count ok), :by-fault by-fault
+    (cond-> {:valid? true, :ok (count all), :final-reads (- (count all) (count ok))
+             :by-fault by-fault
              :ineffective (mapv second (no-effects injected))}
       (:clock by-fault) (assoc :by-clock-fault (counts-by mechanism [:jump :drift]))
       why (assoc :valid? :unknown, :why why))))
@@ -255,7 +281,9 @@
   "The coverage in a test's results, for people."
   [{:keys [coverage snapshots], compared :chains}]
   (concat (when (:by-fault coverage)
-            (cons (str "Successful operations: " (:ok coverage))
+            (cons (str "Successful operations: " (:ok coverage)
+                       (when (pos? (:final-reads coverage 0))
+                         (str ", including " (:final-reads coverage) " in the final reads")))
                   (map fault-line (counts-by-name coverage))))
           (when (:heights compared) (chain-lines compared))
           (when (:transfers snapshots) [(str "Snapshot transfers: " (:transfers snapshots))])))

@@ -74,12 +74,6 @@
     (cond-> [(PhaseMark/workloadEnd (workload-end test ops))]
       final-read (conj (PhaseMark/finalReads final-read)))))
 
-(defn- remarks [history ops results]
-  (concat (scenarios/lines history)
-          (coverage/lines results)
-          [(str "Successful final reads, in addition: "
-                (count (filter #(and (:last-read? %) (= :ok (:type %))) ops)))]))
-
 (def ^:private linked-files
   "Patterns of paths in a test's directory, in the order of their links."
   [[#".*linear\.svg" "Knossos's counterexample"]
@@ -123,7 +117,7 @@
                                TestFacts/NOT_SEARCHED [])
                    (if (seq ops) (HistorySpans/of (own-checker/history ops)) [])
                    true
-                   (remarks history ops results)
+                   (concat (scenarios/lines history) (coverage/lines results))
                    []
                    (links directory)
                    facts

@@ -81,17 +81,22 @@
                         (updated-during? (while-running fault leader faults) history))]
          leader)))
 
+(defn- fulfils?
+  "Whether the completed `op` did what `request` asked for. Any fault of the same function does,
+  unless the request chose targets and the history shows that `op` had others."
+  [nodes request op]
+  (let [choice (fault-text/choice request)
+        choices (faults/ask :choices op nodes)]
+    (and (= (:f request) (:f op))
+         (or (nil? choice) (empty? choices) (some #{choice} choices)))))
+
 (defn- postponed
-  "The plans that were postponed every time, unless another fault happened to hit such targets."
+  "The plans that were postponed every time, unless an observed fault did the same."
   [nodes windows history]
   (sort (for [[plan calls] (group-by fault-text/plan (coverage/nemesis-calls history))
-              :let [[[request]] calls
-                    same? #(and (= (:f request) (:f %))
-                                (some #{(fault-text/choice request)}
-                                      (faults/ask :choices % nodes)))]
               :when (and plan
                          (every? #(= :not-now (:value (second %))) calls)
-                         (not-any? (comp same? :op) windows))]
+                         (not-any? #(fulfils? nodes (ffirst calls) (:op %)) windows))]
           plan)))
 
 (defn- unmeasured [windows]

@@ -106,12 +106,18 @@
         :when ballot]
     {:node node, :ballot ballot, :start time, :end (:time (last series))}))
 
+(defn- role [{:keys [up? unpolled? ballot]}]
+  (cond ballot "leader", unpolled? "unknown", up? "follower", :else "down"))
+
 (defn roles
-  "Maps each role to the nodes that had it at `nanos`. Before its first state, a node has that one."
+  "Maps each role to the nodes that had it at `nanos`. Between two polls, a role is known only if
+  both show it. Before its first state, a node has that one."
   [states-by-node nanos]
   (group-by (fn [node]
-              (let [states (states-by-node node)
-                    {:keys [up? unpolled? ballot]}
-                    (or (last (take-while #(<= (:time %) nanos) states)) (first states))]
-                (cond ballot "leader", unpolled? "unknown", up? "follower", :else "down")))
+              (let [[earlier [later]] (split-with #(<= (:time %) nanos) (states-by-node node))
+                    state (or (last earlier) later)]
+                (if (or (not (:up? state)) (= nanos (:time state))
+                        (apply = (map (juxt role :ballot) [state (or later state)])))
+                  (role state)
+                  "unknown")))
             (keys states-by-node)))

@@ -3,8 +3,13 @@
   (:require
    [clojure.test :refer [are deftest is]]
    [jepsen.ariadne.brief :as brief]
+   [jepsen.ariadne.coverage :as coverage]
    [jepsen.ariadne.histories :as histories]
-   [jepsen.ariadne.own-checker :as own-checker]))
+   [jepsen.ariadne.own-checker :as own-checker])
+  (:import
+   (ariadne.chaos.results FaultMention$ActiveFaults)
+   (ariadne.checker.verdict Counterexample)
+   (java.util Random)))
 
 (def ^:private stale-read
   [[:ok :write [7 1] {:node "n1"}] [:ok :write [7 2] {:node "n2"}] [:ok :read [7 1] {:node "n3"}]])
@@ -58,9 +63,118 @@
   (let [[request started stop healed & clients] (after (cut {"n3" #{"n1"}} 0) [:stop-partition 1])]
     (doseq [ops [(concat [request] clients [started])
                  (concat [request started stop] clients [healed])]]
-      (is (= ["n3 could not hear n1 at that time."
-              "A fault was just starting or ending, so it may have been inactive."]
-             (rest (failure ops)))))))
+      (is (= ["n3 may have been unable to hear n1 at that time."] (rest (failure ops)))))))
+
+(deftest a-fault-ends-for-each-node-at-its-own-time
+  (let [pause [:pause {"n1" :paused, "n3" :paused}]]
+    (are [text faults] (= [(str text " at that time.")] (rest (failure (apply after faults))))
+      "n3 was paused"             [pause [:resume {"n1" :resumed}]]
+      "No fault was active on n3" [pause [:resume {"n3" :resumed}]]
+      "No fault was active on n3" [pause [:kill {"n3" :killed}] [:start {"n3" :started}]])))
+
+(deftest a-clock-fault-on-a-node-that-was-down-counts-once-a-reading-shows-it
+  (let [drift [:drift-clock {"n1" 0.75, "n3" 0.75}
+               {:effect {"n1" {:shift -90, :error 1, :expected -90}}, :clock-offsets {"n1" -0.09}}]
+        ops #(concat (after drift)
+                     (histories/serial [:nemesis :reset-clock ["n1" "n3"]
+                                        {:clock-offsets-before %}]))]
+    (are [text lanes offsets]
+         (= [text lanes]
+            [(second (failure (ops offsets)))
+             (brief/lanes (first (coverage/windows (histories/indexed (ops offsets)))))])
+         "n3 had clock skew at that time."          ["n1" "n3"] {"n2" -9.0, "n3" -0.528}
+         "n3 may have had clock skew at that time." ["n1"]      {"n3" 0.002})))
+
+(defn- timed
+  "A history from calls that each begin with their two times in milliseconds."
+  [calls]
+  (->> calls
+       (map-indexed (fn [process [from to & [outcome :as call]]]
+                      (map #(cond-> (assoc %1 :time (* %2 1000000))
+                              (= :nemesis outcome) (assoc :process :nemesis, :type :info))
+                           (histories/call process call) [from to])))
+       (apply concat)
+       (sort-by :time)
+       (map-indexed #(assoc %2 :index %1))))
+
+(defn- lead-of
+  "The lead of a lost update. The checker blames the later cas, or else `both?`."
+  [both? calls]
+  (let [ops (timed calls)
+        blame-both #(Counterexample. (.key %) (.kind %) "" nil (vec (take-last 2 (.operations %))))]
+    (brief/failure-lead ops {:ariadne (cond-> (own-checker/report ops :register {})
+                                        both? (vary-meta update :counterexample blame-both))})))
+
+(def ^:private nodes ["n1" "n2" "n3" "n4" "n5"])
+
+(defn- split [minority]
+  (let [majority (set (remove minority nodes))]
+    [:one :symmetric (zipmap nodes (map #(if (minority %) majority minority) nodes))]))
+
+(defn- lost-update [[from to] [later-from later-to]]
+  [[1 2 :ok :write [7 1] {:node "n1"}]
+   [from to :ok :cas [7 [1 2]] {:node "n4"}]
+   [later-from later-to :ok :cas [7 [1 3]] {:node "n2"}]])
+
+(deftest each-node-gets-the-faults-of-its-own-request
+  (is (= ["Lost update: n2 and n4 ran 2 incompatible operations from 7.6 s to 9.1 s."
+          "n4 was cut off from n1, n2 and n3 during its request at 7.7 s."
+          "n2 was cut off from n4 and n5 during its request at 9.1 s."]
+         (.lines (lead-of true
+                          (into (lost-update [7631 7718] [9113 9140])
+                                [[4693 5541 :nemesis :start-partition (split #{"n1" "n3"})]
+                                 [7418 8206 :nemesis :start-partition (split #{"n4" "n5"})
+                                  {:replaced-at 7685000000}]
+                                 [8219 8774 :nemesis :kill {"n4" :killed}]
+                                 [11112 11610 :nemesis :stop-partition :healed]]))))))
+
+(defn- random-faults
+  "Faults with their nodes, and the times at which injecting and healing began and ended."
+  [^Random random]
+  (for [i (range 8)
+        :let [hit (set (repeatedly 2 #(nodes (.nextInt random 5))))
+              on-each (zipmap hit (repeat :done))]]
+    (assoc ([{:calls [[:pause on-each] [:resume on-each]], :kind "pause"}
+             {:calls [[:kill on-each] [:start on-each]], :kind "kill"}
+             {:calls [[:start-partition (split hit)] [:stop-partition :healed]], :kind "partition"}]
+            (.nextInt random 3))
+           :hit hit
+           :times (rest (reductions + (* 1000 i) (repeatedly 4 #(+ 10 (.nextInt random 230))))))))
+
+(defn- held
+  "The kinds of faults that certainly held on a node in a request, and those that may have."
+  [faults node [from to]]
+  (for [certain? [true false]]
+    (set (for [{:keys [kind hit], [requested start end healed] :times} faults
+               :when (and (or (hit node) (= "partition" kind))
+                          (cond (not= "kill" kind) (if certain?
+                                                     (and (<= start to) (<= from end))
+                                                     (and (<= requested to) (<= from healed)))
+                                certain?           (<= from requested start to)
+                                :else              (and (<= requested to) (<= from start))))]
+           kind))))
+
+(deftest every-statement-about-a-request-agrees-with-the-history
+  (doseq [seed (range 150)
+          :let [random (Random. seed)
+                faults (random-faults random)
+                request #(let [from (+ % (.nextInt random 3000))]
+                           [from (+ from 1 (.nextInt random 400))])
+                requests {"n4" (request 10), "n2" (request 4000)}
+                lead (lead-of (odd? seed)
+                              (concat (lost-update (requests "n4") (requests "n2"))
+                                      (for [{:keys [calls times]} faults
+                                            [call span] (map vector calls (partition 2 times))]
+                                        (concat span [:nemesis] call))))
+                active (filter #(instance? FaultMention$ActiveFaults %) (.mentions lead))]
+          [node span] requests
+          :let [named (for [mention active
+                            :when (= node (.node (.request mention)))
+                            fault (.faults mention)]
+                        [(.label (.kind fault)) (.heldIn fault (.time (.request mention)))])]]
+    (is (= (held faults node span)
+           [(set (map first (filter second named))) (set (map first named))])
+        (str "seed " seed ": " (.lines lead)))))
 
 (deftest a-pass-names-the-faults-that-had-no-effect-and-a-stronger-test
   (let [ops (after (cut {"n3" #{"n1"}} 0) [:pause {"n1" :paused}]

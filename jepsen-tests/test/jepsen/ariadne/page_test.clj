@@ -5,6 +5,7 @@
    [clojure.string :as str]
    [clojure.test :refer [deftest is]]
    [jepsen.ariadne.chains :as chains]
+   [jepsen.ariadne.coverage :as coverage]
    [jepsen.ariadne.effects :as effects]
    [jepsen.ariadne.exits :as exits]
    [jepsen.ariadne.histories :as histories]
@@ -90,6 +91,12 @@
                               false rejected)
                      "had 1 incident" "n3 are estimates" "write of 2 is acknowledged"
                      "3500000,\"renews its lease" "read of 1 returns" ">Counterexample</h2>"))))
+
+(deftest the-terminal-and-the-page-count-the-same-successes
+  (let [ops (apply history (conj writes [:ok :read [7 2] {:last-read? true}]))]
+    (is (= ["Successful operations: 3, including 1 in the final reads"]
+           (coverage/lines {:coverage (coverage/successes [] [] ops)})))
+    (is (re-find #">3<[^0-9]*ok: took effect" (page-of ops true {:valid? true})))))
 
 (deftest the-headline-is-jepsens-verdict-when-checkers-disagree
   (is (nil? (missing (page-of (apply history writes) false rejected)

@@ -82,3 +82,15 @@
       [(postponed :start-partition [:one :symmetric]) (cut {"n1" #{"n2"}} true)]
       ["partition (one)"]
       [(postponed :start-partition [:one :symmetric]) (cut {"n1" #{"n2" "n3"}} false)])))
+
+(deftest a-plan-without-a-choice-of-targets-is-covered-by-any-such-fault
+  (doseq [[f planned happened] [[:bump-clock {"n2" 50} {"n1" -9000}]
+                                [:bump-clock :primaries {"n1" -9000}]
+                                [:strobe-clock {"n2" {:delta 5, :period 5}} {"n1" {}}]
+                                [:kill ["n2"] {"n1" :killed}]
+                                [:pause ["n2"] {"n1" :paused}]]
+          :let [gaps #(->> (apply serial [:nemesis f planned {:value :not-now}] %&)
+                           (scenarios/untested test-map #{})
+                           (remove #{"clock drift"}))]]
+    (is (= 1 (count (gaps))))
+    (is (empty? (gaps [:nemesis f :one {:value happened}])))))

@@ -50,6 +50,6 @@
 
 (deftest an-exit-ends-the-leadership-before-the-next-poll
   (let [states (observed [(leads 5) (silent 12 30) (leads 50)] [(exit 10 false) (answer 40 45)])]
-    (is (= ["leader" "down" "unknown" "leader"]
-           (mapcat #(keys (states/roles states %)) [9 11 46 50])))
+    (is (= ["leader" "unknown" "down" "unknown" "leader"]
+           (mapcat #(keys (states/roles states %)) [5 9 11 46 50])))
     (is (= [[5 5] [50 50]] (map (juxt :start :end) (states/leaderships states))))))

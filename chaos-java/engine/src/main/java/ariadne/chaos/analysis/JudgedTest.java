@@ -3,6 +3,7 @@ package ariadne.chaos.analysis;
 import ariadne.chaos.analysis.JournalEntries.LabMessages;
 import ariadne.chaos.evidence.Evidence;
 import ariadne.chaos.evidence.Evidence.Availability;
+import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.Obstacle;
 import ariadne.chaos.evidence.Obstacle.ObstacleKind;
 import ariadne.chaos.evidence.UnsyncedFile;
@@ -10,6 +11,7 @@ import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.incident.Incident;
 import ariadne.chaos.incident.LoggedCrashes;
 import ariadne.chaos.incident.NodeIncidents;
+import ariadne.chaos.incident.RoutineErrors;
 import ariadne.chaos.incident.TestIncidents;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.Exercise;
@@ -41,6 +43,7 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -50,6 +53,7 @@ import java.util.stream.Collectors;
  *
  * @param analysis the check of the whole history
  * @param counterexample that the first finding rests on, if the checker made one
+ * @param routineReasons see {@link FindingText#routineReasons}
  * @param directory of all files
  */
 public record JudgedTest(
@@ -61,6 +65,7 @@ public record JudgedTest(
     List<TestFinding> findings,
     Optional<Counterexample> counterexample,
     TestIncidents incidents,
+    Map<NodeRun, String> routineReasons,
     Path directory) {
 
   /** Checks the history, completes the evidence, and has it judged. */
@@ -108,6 +113,8 @@ public record JudgedTest(
         findings,
         counterexample,
         all,
+        new RoutineErrors(directory, recorded.test(), recorded.clocks(plan), text, recorded.ops())
+            .reasons(findings),
         directory);
   }
 
@@ -227,7 +234,16 @@ public record JudgedTest(
   public JudgedTest abortedBy(Obstacle obstacle) {
     Evidence more = evidence.with(obstacle);
     return new JudgedTest(
-        plan, recorded, workload, analysis, more, findings, counterexample, incidents, directory);
+        plan,
+        recorded,
+        workload,
+        analysis,
+        more,
+        findings,
+        counterexample,
+        incidents,
+        routineReasons,
+        directory);
   }
 
   /** The history with the responses that {@link #checkedOps} hides from the checker. */
@@ -278,7 +294,7 @@ public record JudgedTest(
   }
 
   public FindingText text() {
-    return new FindingText(evidence, plan.contract());
+    return new FindingText(evidence, plan.contract(), routineReasons);
   }
 
   public UnsyncedText unsynced() {

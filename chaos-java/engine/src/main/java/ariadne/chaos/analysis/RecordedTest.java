@@ -24,6 +24,7 @@ import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.ElectedLeader;
 import ariadne.chaos.report.Exercise;
 import ariadne.chaos.report.FaultRecord;
+import ariadne.chaos.report.NodeFacts.MeasuredOffset;
 import ariadne.chaos.report.NodeState;
 import ariadne.chaos.report.Silence;
 import ariadne.chaos.report.TestRecord;
@@ -39,7 +40,6 @@ import ariadne.chaos.verdict.Contract;
 import ariadne.chaos.workload.AnswerRules;
 import ariadne.checker.checks.NodeChain;
 import ariadne.checker.history.Op;
-import ariadne.faults.Grudge;
 import ariadne.faults.NodeRoles;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -279,6 +279,15 @@ public record RecordedTest(
         .toList();
   }
 
+  /** The clock offsets that remote nodes reported, or else those that the lab set. */
+  public List<MeasuredOffset> clocks(TestSpec plan) {
+    return !plan.hosts().isRemote() || test.samples().isEmpty()
+        ? nemesis().clockSteps()
+        : test.samples().stream()
+            .map(it -> new MeasuredOffset(it.node(), it.timeNanos(), it.offsetMillis()))
+            .toList();
+  }
+
   /** Whether the workload ended at its first failure. */
   public boolean stoppedEarly() {
     return journal.last(WorkloadEnd.class).filter(WorkloadEnd::isEarly).isPresent();
@@ -287,12 +296,5 @@ public record RecordedTest(
   /** Whether the test left out its recovery checks and final reads. */
   public boolean skippedFinalReads() {
     return finalReads().extent() == FinalReadPhase.ReadExtent.SKIPPED;
-  }
-
-  /** The links that each partition cut, unless it leaked. */
-  public Map<InjectedFault, Grudge> cutLinks() {
-    Map<InjectedFault, Grudge> all = new HashMap<>();
-    faults.forEach(fault -> fault.cutLinks().ifPresent(links -> all.put(fault, links)));
-    return all;
   }
 }

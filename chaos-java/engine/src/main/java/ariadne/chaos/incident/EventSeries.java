@@ -32,7 +32,8 @@ final class EventSeries {
   /** Returns the series of the new row. */
   int add(EventRole role, List<String> nodes, long nanos, long lastNanos, String text) {
     events.add(
-        new TimelineEvent(role, nodes, nanos, lastNanos, LogDigest.plain(text), 1, newSeries(0)));
+        new TimelineEvent(
+            role, nodes, nanos, lastNanos, LogDigest.plain(text), 1, newSeries(0), true));
     return events.getLast().series();
   }
 
@@ -57,10 +58,11 @@ final class EventSeries {
               it.trace == null ? EventRole.LOG : EventRole.TRACE,
               List.of(node),
               it.nanos,
-              it.lastNanos,
+              line.isPlaced() ? it.lastNanos : line.time().endNanos(),
               line.text(),
               it.count,
-              series.get(line)));
+              series.get(line),
+              line.isPlaced()));
     }
   }
 
@@ -108,7 +110,12 @@ final class EventSeries {
     return shapes.get(event.series());
   }
 
+  /** An unplaced line comes last, because any other position would suggest a time. */
   List<TimelineEvent> inOrder() {
-    return events.stream().sorted(Comparator.comparingLong(TimelineEvent::nanos)).toList();
+    return events.stream()
+        .sorted(
+            Comparator.comparing((TimelineEvent it) -> !it.isPlaced())
+                .thenComparingLong(TimelineEvent::nanos))
+        .toList();
   }
 }

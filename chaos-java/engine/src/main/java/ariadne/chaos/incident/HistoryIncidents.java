@@ -267,14 +267,18 @@ public final class HistoryIncidents {
     String when =
         last - first.nanos() < 1_000_000
             ? "at " + ReportFormatter.time(last, 3)
-            : "from "
+            : "between "
                 + ReportFormatter.time(first.nanos(), 3)
-                + " to "
+                + " and "
                 + ReportFormatter.time(last, 3);
-    String names = String.join(", ", group.stream().map(HistoryAnomaly::name).distinct().toList());
+    List<String> names = group.stream().map(HistoryAnomaly::name).distinct().toList();
+    String head =
+        names.size() == 1
+            ? FindingText.capitalized(names.getFirst()) + " " + when
+            : "Anomalies " + when + " (" + String.join("; ", names) + ")";
     return new Incident(
         IncidentKind.ANOMALIES,
-        FindingText.capitalized(names) + " " + when + ": " + facts(group),
+        head + ": " + facts(group),
         nodes(group.stream().flatMap(it -> it.wrong().stream())),
         new TimeSpan(first.nanos(), last),
         revealed,

@@ -27,6 +27,9 @@ final class KeyRows {
   /** Further DEBUG lines only fill the rows that are left over. */
   private static final int MAX_VERBOSE_ROWS = 10;
 
+  /** An unplaced line counts as this much further from the incident than its bounds are. */
+  private static final double UNPLACED_SECONDS = 1;
+
   private static final int NOTABLE_ROWS_PER_NODE = 2;
 
   /** The last rare lines of a node before its wrong answer, such as those of its election. */
@@ -123,7 +126,8 @@ final class KeyRows {
     rows.stream()
         .filter(
             row ->
-                row.nanos() <= incident.revealedNanos()
+                row.isPlaced()
+                    && row.nanos() <= incident.revealedNanos()
                     && incident.nodes().containsAll(row.nodes()))
         .filter(row -> isRare(row) && !is(LineRelevance.VERBOSE, row))
         .sorted(Comparator.comparingLong(TimelineEvent::nanos).reversed())
@@ -154,7 +158,11 @@ final class KeyRows {
     for (TimelineEvent row : rows) {
       // Heartbeats span every proof, so only the beginning of a fold says how near it is.
       double seconds =
-          secondsFrom(incident, row.nanos(), isFold(row) ? row.nanos() : row.lastNanos());
+          secondsFrom(
+                  incident,
+                  row.nanos(),
+                  isFold(row) && row.isPlaced() ? row.nanos() : row.lastNanos())
+              + (row.isPlaced() ? 0 : UNPLACED_SECONDS);
       // Between a write and the read that missed it, any crash may have done the damage.
       boolean isSuspect =
           row.role() == EventRole.STOP

@@ -5,6 +5,7 @@ import ariadne.chaos.logs.LogLine;
 import ariadne.chaos.logs.LogReader;
 import ariadne.chaos.logs.LogTimes.LogMark;
 import ariadne.chaos.logs.LogTrace;
+import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.report.TimelineEvent;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.command.Secrets;
@@ -43,11 +44,16 @@ final class LogDigest {
   private final Map<List<Object>, Integer> messageCounts = new HashMap<>();
   private final Map<Long, TraceTally> traces = new LinkedHashMap<>();
   private LogMark mark;
+  private boolean isPlaced;
   private long unreadTraces;
   private long longLines;
 
   /** A kept line with its text, and its raw beginning, which may have a timestamp. */
-  record ScannedLine(SampledLine sample, String text, String beginning) {}
+  record ScannedLine(SampledLine sample, String text, String beginning, TimeSpan time) {
+    boolean isPlaced() {
+      return time.lengthNanos() == 0;
+    }
+  }
 
   /**
    * The traces from one source whose messages differ only in their numbers. The final fields
@@ -60,17 +66,17 @@ final class LogDigest {
     final String text;
     final boolean isOfConnection;
     final long shape;
-    final long nanos;
+    final TimeSpan time;
     long count;
     long lastNanos;
 
     /** The occurrences that no fault explains. */
     long calmCount;
 
-    TraceTally(String node, LogTrace first, long shape, long nanos) {
+    TraceTally(String node, LogTrace first, long shape, TimeSpan time) {
       this.node = node;
       this.shape = shape;
-      this.nanos = nanos;
+      this.time = time;
       message = OwnTimestamp.removedFrom(plain(first.message()));
       source = plain(first.source());
       isOfConnection = first.isOfConnection();
@@ -92,7 +98,7 @@ final class LogDigest {
     this.log = log;
     this.pageBytes = pageBytes;
     incidentNanos = incidents.isEmpty() ? 0 : incidents.getFirst().window().startNanos();
-    mark = log.times().at(0);
+    mark = new LogMark(0, 0);
     sampler = new LogSampler(incidents, Math.max(1, pageBytes / TimelineEvent.pageBytes("")));
   }
 
@@ -112,8 +118,16 @@ final class LogDigest {
   }
 
   private void addLine(LogLine line) {
-    mark = line.offset() < mark.size() ? mark : log.times().at(line.offset());
-    sampler.add(line.offset(), LogLine.shape(line.text()), mark.nanos(), null);
+    if (line.offset() >= mark.size()) {
+      mark = log.times().at(line.offset());
+      isPlaced = log.timeAt(line.offset()).lengthNanos() == 0;
+    }
+    sampler.add(line.offset(), foldedAs(LogLine.shape(line.text()), isPlaced), mark.nanos(), null);
+  }
+
+  /** An unplaced line must not be counted in a row that has a time. */
+  private static long foldedAs(long shape, boolean isPlaced) {
+    return isPlaced ? shape : ~shape;
   }
 
   private void addTrace(LogTrace trace) {
@@ -122,10 +136,11 @@ final class LogDigest {
     }
     String source = sources.computeIfAbsent(trace.frames(), frames -> trace.source());
     long shape = 31 * LogLine.shape(trace.message()) + source.hashCode();
-    long nanos = log.times().at(trace.offset()).nanos();
+    TimeSpan time = log.timeAt(trace.offset());
+    long nanos = time.startNanos();
     sampler.add(
         trace.offset(),
-        shape,
+        foldedAs(shape, time.lengthNanos() == 0),
         nanos,
         shortened(Secrets.mask(trace.message()), MAX_CHARS)
             + (source.isEmpty() ? "" : " (" + source + ")"));
@@ -137,10 +152,10 @@ final class LogDigest {
       return;
     }
     TraceTally tally =
-        traces.computeIfAbsent(shape, it -> new TraceTally(log.node(), trace, shape, nanos));
+        traces.computeIfAbsent(shape, it -> new TraceTally(log.node(), trace, shape, time));
     tally.count++;
     tally.lastNanos = nanos;
-    tally.calmCount += isCalm.test(nanos) ? 1 : 0;
+    tally.calmCount += time.lengthNanos() == 0 && isCalm.test(nanos) ? 1 : 0;
   }
 
   private List<ScannedLine> load(FileChannel file) throws IOException {
@@ -158,8 +173,8 @@ final class LogDigest {
       }
       kept++;
       longLines += text.endsWith("…") ? 1 : 0;
-      byOffset.put(
-          line.offset, new ScannedLine(line, text, bytesAt(file, line.offset, TIMESTAMP_BYTES)));
+      String beginning = bytesAt(file, line.offset, TIMESTAMP_BYTES);
+      byOffset.put(line.offset, new ScannedLine(line, text, beginning, log.timeAt(line.offset)));
     }
     sampler.keepFirst(kept);
     return List.copyOf(byOffset.values());

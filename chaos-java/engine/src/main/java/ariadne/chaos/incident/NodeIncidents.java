@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** The incidents that are no anomalies of the history: crashes, failed recoveries and outages. */
 public final class NodeIncidents {
@@ -80,22 +81,9 @@ public final class NodeIncidents {
   private static Incident failedRecovery(
       TestFinding finding, NodeFailure failure, FindingText text, List<Op> ops) {
     List<String> node = List.of(failure.node());
-    Optional<RecordedRequest> partial =
-        failure.request().filter(it -> failure.extent() != FailureExtent.NODE);
+    Optional<RecordedRequest> partial = partial(failure);
     String request = partial.map(RecordedRequest::name).orElse("write");
-    Optional<Long> worked =
-        ops.reversed().stream()
-            .filter(op -> op.byClient() && op.isServed() && failure.node().equals(op.responder()))
-            .filter(
-                op ->
-                    partial
-                        .map(
-                            it ->
-                                it.kind().equals(op.f())
-                                    && List.of("", "" + op.key()).contains(it.key()))
-                        .orElseGet(() -> RequestLog.isWrite(op)))
-            .map(Op::timeNanos)
-            .findFirst();
+    Optional<Long> worked = successes(failure.node(), partial, ops).max(Long::compare);
     List<IncidentStep> proof = new ArrayList<>();
     worked.ifPresent(
         it ->
@@ -132,6 +120,25 @@ public final class NodeIncidents {
         new TimeSpan(since, until),
         finding.nanos(),
         proof);
+  }
+
+  /** The request that a node fails, unless it fails all. */
+  static Optional<RecordedRequest> partial(NodeFailure failure) {
+    return failure.request().filter(it -> failure.extent() != FailureExtent.NODE);
+  }
+
+  /** The times at which a node served requests like this one, or else writes. */
+  static Stream<Long> successes(String node, Optional<RecordedRequest> like, List<Op> ops) {
+    return ops.stream()
+        .filter(op -> op.byClient() && op.isServed() && node.equals(op.responder()))
+        .filter(
+            op ->
+                like.map(
+                        it ->
+                            it.kind().equals(op.f())
+                                && List.of("", "" + op.key()).contains(it.key()))
+                    .orElseGet(() -> RequestLog.isWrite(op)))
+        .map(Op::timeNanos);
   }
 
   /** The long outages with a quorum. */

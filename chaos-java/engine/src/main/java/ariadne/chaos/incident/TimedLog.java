@@ -1,109 +1,95 @@
 package ariadne.chaos.incident;
 
+import ariadne.chaos.logs.LogSection;
 import ariadne.chaos.logs.LogTimes;
+import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.report.NodeFacts.MeasuredOffset;
 import ariadne.chaos.report.TestRecord;
+import ariadne.chaos.report.TimeSpan;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
-/** A log with the lab's times of its lines. Without a record of those, they are estimated. */
-record TimedLog(String node, Path file, LogTimes times, LogTimeSource source) {
-  /** The maximum number of timestamps that are parsed in one log. */
-  private static final int MAX_SAMPLES = 10_000;
-
-  /** Threads print their timestamps slightly out of order. */
-  private static final long DISORDER_NANOS = 50_000_000;
-
-  private static final long MAX_MILLIS = TimeUnit.DAYS.toMillis(3650);
-
+/**
+ * A log with the lab's times of its lines. Without a record of those, they are estimated.
+ *
+ * @param times of each line, or the earliest possible one if the line is unplaced
+ * @param latest the same, but the latest possible one
+ */
+record TimedLog(String node, Path file, LogTimes times, LogTimes latest, LogTimeSource source) {
   /** Where the times come from. */
   enum LogTimeSource {
     RECORDED,
     TIMESTAMPS,
-    POSITION
+    NONE
   }
 
   /** Empty unless the lab recorded the times of this log. */
   static Optional<TimedLog> recorded(String node, Path file) throws IOException {
-    return LogTimes.read(file).map(it -> new TimedLog(node, file, it, LogTimeSource.RECORDED));
+    return LogTimes.read(file).map(it -> new TimedLog(node, file, it, it, LogTimeSource.RECORDED));
   }
 
   /**
+   * The logs of a node in the directory of a test, without the empty ones.
+   *
    * @param clock readings of this node's clock, in the order of time
    */
-  static TimedLog of(String node, Path file, TestRecord test, List<MeasuredOffset> clock)
+  static List<TimedLog> all(
+      String node, Path directory, TestRecord test, List<MeasuredOffset> clock) throws IOException {
+    List<TimedLog> logs = new ArrayList<>();
+    for (Path file : LogSection.whole(NodeLog.of(directory, node).file()).files()) {
+      if (file.toFile().length() > 0) {
+        logs.add(of(node, file, test, clock));
+      }
+    }
+    return logs;
+  }
+
+  /** The readings of one node's clock, in the order of time. */
+  static List<MeasuredOffset> clockOf(String node, List<MeasuredOffset> clocks) {
+    return clocks.stream()
+        .filter(it -> it.node().equals(node))
+        .sorted(Comparator.comparingLong(MeasuredOffset::timeNanos))
+        .toList();
+  }
+
+  private static TimedLog of(String node, Path file, TestRecord test, List<MeasuredOffset> clock)
       throws IOException {
     Optional<TimedLog> recorded = recorded(node, file);
     if (recorded.isPresent()) {
       return recorded.get();
     }
-    LogTimes times = fromTimestamps(file, test.start(), clock);
-    if (times.size() > 0) {
-      return new TimedLog(node, file, times, LogTimeSource.TIMESTAMPS);
-    }
-    long size = Files.size(file);
-    for (int i = 1; i <= MAX_SAMPLES; i++) {
-      times.add(size * i / MAX_SAMPLES, test.workedNanos() / MAX_SAMPLES * i);
-    }
-    return new TimedLog(node, file, times, LogTimeSource.POSITION);
-  }
-
-  private static LogTimes fromTimestamps(Path file, Instant start, List<MeasuredOffset> clock)
-      throws IOException {
+    DatedLines lines = new DatedLines(file, test, clock);
     LogTimes times = new LogTimes();
-    long step = Files.size(file) / MAX_SAMPLES;
-    long due = 0;
-    long last = Long.MIN_VALUE;
-    try (LineCursor line = new LineCursor(file)) {
-      while (line.next()) {
-        if (line.offset() < due) {
-          continue;
-        }
-        due = line.offset() + step;
-        Optional<Long> millis =
-            OwnTimestamp.of(line.text(), start)
-                .map(it -> it.toEpochMilli() - start.toEpochMilli())
-                .filter(it -> Math.abs(it) < MAX_MILLIS);
-        if (millis.isPresent()) {
-          times.add(last == Long.MIN_VALUE ? 0 : line.offset(), last);
-          last = unskewed(millis.get() * 1_000_000, last, clock);
-        }
-      }
-      times.add(last == Long.MIN_VALUE ? 0 : line.end(), last);
-    }
-    return times;
+    LogTimes latest = new LogTimes();
+    lines.place(times, latest);
+    return new TimedLog(
+        node,
+        file,
+        times,
+        latest,
+        lines.hasDates() ? LogTimeSource.TIMESTAMPS : LogTimeSource.NONE);
   }
 
-  /**
-   * The first time since the previous line at which the clock may have shown this value. A reading
-   * may hold from the one before it until the one after it.
-   */
-  private static long unskewed(long shown, long previous, List<MeasuredOffset> clock) {
-    for (int i = 0; i < clock.size(); i++) {
-      long nanos = shown - clock.get(i).offsetMillis() * 1_000_000;
-      if (nanos + DISORDER_NANOS >= previous
-          && (i == 0 || nanos >= clock.get(i - 1).timeNanos())
-          && (i == clock.size() - 1 || nanos <= clock.get(i + 1).timeNanos())) {
-        return Math.max(previous, nanos);
-      }
-    }
-    return clock.isEmpty() ? Math.max(previous, shown) : previous;
+  /** The time of a line: an instant, or else the bounds of an unplaced line. */
+  TimeSpan timeAt(long offset) {
+    return new TimeSpan(times.at(offset).nanos(), latest.at(offset).nanos());
   }
 
-  /** The time of the first line that begins like this one. */
+  /** The time of the first line that begins like this one; empty if it is unplaced. */
   Optional<Long> timeOf(String text) throws IOException {
     int length = Math.min(text.getBytes(StandardCharsets.UTF_8).length, LineCursor.MAX_BYTES);
     String start = text.substring(0, Math.min(text.length(), LineCursor.MAX_BYTES / 4));
     try (LineCursor line = new LineCursor(file)) {
       while (line.next()) {
         if (line.length() == length && line.text().startsWith(start)) {
-          return Optional.of(times.at(line.offset()).nanos());
+          return Optional.of(timeAt(line.offset()))
+              .filter(it -> it.lengthNanos() == 0)
+              .map(TimeSpan::startNanos);
         }
       }
     }

@@ -5,8 +5,6 @@ import ariadne.chaos.incident.Incident.IncidentKind;
 import ariadne.chaos.incident.Incident.IncidentStep;
 import ariadne.chaos.incident.LogDigest.TraceTally;
 import ariadne.chaos.incident.TimedLog.LogTimeSource;
-import ariadne.chaos.logs.LogSection;
-import ariadne.chaos.logs.NodeLog;
 import ariadne.chaos.report.FaultRecord;
 import ariadne.chaos.report.IncidentTimeline;
 import ariadne.chaos.report.IncidentTimeline.IncidentView;
@@ -68,18 +66,9 @@ public final class TimelineBuilder {
     this.test = test;
     this.facts = facts;
     for (String node : test.nodes()) {
-      List<MeasuredOffset> clock =
-          clocks.stream()
-              .filter(it -> it.node().equals(node))
-              .sorted(Comparator.comparingLong(MeasuredOffset::timeNanos))
-              .toList();
-      offsets.put(node, clock);
+      offsets.put(node, TimedLog.clockOf(node, clocks));
       try {
-        for (Path file : LogSection.whole(NodeLog.of(directory, node).file()).files()) {
-          if (file.toFile().length() > 0) {
-            logs.add(TimedLog.of(node, file, test, clock));
-          }
-        }
+        logs.addAll(TimedLog.all(node, directory, test, offsets.get(node)));
       } catch (IOException e) {
         unreadable(node, e);
       }
@@ -127,7 +116,7 @@ public final class TimelineBuilder {
     test.faults().forEach(this::addFault);
     facts.processes().forEach(this::addProcess);
     logs.forEach(log -> addLog(log, incidents));
-    shown.stream().flatMap(it -> it.incident().proof().stream()).distinct().forEach(this::addStep);
+    addSteps(shown.stream().flatMap(it -> it.incident().proof().stream()).distinct().toList());
     List<TimelineEvent> events = series.inOrder();
     KeyRows keyRows = new KeyRows(series, events);
     List<IncidentView> views = shown.stream().map(it -> view(it, all.summary(), keyRows)).toList();
@@ -151,10 +140,21 @@ public final class TimelineBuilder {
         keyRows.of(incident, required, TimelineText.firstViewRows(summary, incident.sentence())));
   }
 
-  private void addStep(IncidentStep step) {
-    List<String> nodes = step.nodes().stream().filter(test.nodes()::contains).toList();
-    proofRows.put(
-        step, series.add(EventRole.PROOF, nodes, step.nanos(), step.nanos(), step.text()));
+  /** An operation gets one row, with its fullest text, although several proofs may have it. */
+  private void addSteps(List<IncidentStep> steps) {
+    for (IncidentStep step : steps) {
+      IncidentStep fullest =
+          steps.stream()
+              .filter(it -> it.nanos() == step.nanos() && it.nodes().equals(step.nodes()))
+              .filter(it -> it.text().startsWith(step.text()))
+              .max(Comparator.comparingInt(it -> it.text().length()))
+              .orElseThrow();
+      List<String> nodes = step.nodes().stream().filter(test.nodes()::contains).toList();
+      int row =
+          proofRows.computeIfAbsent(
+              fullest, it -> series.add(EventRole.PROOF, nodes, it.nanos(), it.nanos(), it.text()));
+      proofRows.put(step, row);
+    }
   }
 
   private void addFault(FaultRecord fault) {
@@ -226,15 +226,15 @@ public final class TimelineBuilder {
   }
 
   private List<LoggedTrace> listTraces(List<Incident> incidents) {
-    traces.sort(Comparator.comparingLong(it -> it.nanos));
+    traces.sort(Comparator.comparingLong(it -> it.time.startNanos()));
     Map<Long, Long> firstOnAnyNode = new HashMap<>();
     List<LoggedTrace> all = new ArrayList<>();
     for (TraceTally it : traces) {
-      long first = firstOnAnyNode.computeIfAbsent(it.shape, shape -> it.nanos);
+      long first = firstOnAnyNode.computeIfAbsent(it.shape, shape -> it.time.startNanos());
       boolean isNew = !incidents.isEmpty() && isNew(it, first, incidents.getFirst());
       all.add(
           new LoggedTrace(
-              it.node, it.message, it.source, it.count, it.nanos, it.text, isNew, recurs(it)));
+              it.node, it.message, it.source, it.count, it.time, it.text, isNew, recurs(it)));
     }
     // New traces come first, ordered by their distance from the crash or wrong response.
     all.sort(
@@ -258,7 +258,7 @@ public final class TimelineBuilder {
 
   /** Whether a trace also occurs without faults, and had not stopped when the workload ended. */
   private boolean recurs(TraceTally tally) {
-    long meanGap = (tally.lastNanos - tally.nanos) / Math.max(1, tally.count - 1);
+    long meanGap = (tally.lastNanos - tally.time.startNanos()) / Math.max(1, tally.count - 1);
     return tally.calmCount >= MIN_RECURRENCES
         && !tally.isOfConnection
         && test.workedNanos() - tally.lastNanos <= Math.max(SETTLING_NANOS, 2 * meanGap);
@@ -267,13 +267,16 @@ public final class TimelineBuilder {
   /** Traces from before the workload are routine. So are broken connections, unless a node dies. */
   private static boolean isNew(TraceTally tally, long firstOnAnyNode, Incident incident) {
     TimeSpan window = incident.window();
+    TimeSpan revealed =
+        new TimeSpan(
+            incident.revealedNanos() - SETTLING_NANOS, incident.revealedNanos() + SETTLING_NANOS);
     boolean isFatal =
         incident.kind() == IncidentKind.NODE_FAILURE
             && incident.nodes().contains(tally.node)
-            && Math.abs(incident.revealedNanos() - tally.nanos) < 1_000_000_000L;
+            && revealed.contains(tally.time);
     return isFatal
         || (firstOnAnyNode >= Math.max(0, window.startNanos())
-            && tally.nanos <= window.endNanos()
+            && tally.time.endNanos() <= window.endNanos()
             && !tally.isOfConnection);
   }
 
@@ -283,9 +286,8 @@ public final class TimelineBuilder {
         "The log times of %s are estimates, from their own timestamps and the known clock"
             + " offsets.");
     note(
-        LogTimeSource.POSITION,
-        "The log times of %s are rough estimates: lines without a recognized date are spread evenly"
-            + " over the test.");
+        LogTimeSource.NONE,
+        "The log lines of %s have no recognized dates, so their times are unknown.");
     List<String> parts =
         omitted.entrySet().stream()
             .filter(it -> it.getValue() > 0)

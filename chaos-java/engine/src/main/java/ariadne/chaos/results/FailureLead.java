@@ -16,6 +16,8 @@ import ariadne.chaos.lab.LateMessage;
 import ariadne.chaos.page.CounterexampleOperations;
 import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.report.TimeSpan;
+import ariadne.chaos.results.FaultMention.NodeRequest;
+import ariadne.chaos.results.FaultMention.RequestName;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.verdict.FindingType;
 import ariadne.chaos.verdict.TestFinding;
@@ -30,13 +32,11 @@ import ariadne.checker.model.SequentialModel;
 import ariadne.checker.verdict.CallFormatter;
 import ariadne.checker.verdict.Counterexample;
 import ariadne.checker.verdict.Counterexample.AnomalyKind;
-import ariadne.faults.Grudge;
 import ariadne.faults.NodeRoles;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -47,7 +47,7 @@ import java.util.stream.Stream;
  * @param anomaly see {@link FindingText#name(TestFinding)}
  * @param nodes that gave the wrong response, acknowledged the lost write, or failed
  * @param observation a sentence that begins with those nodes
- * @param mentions sentences about the faults on those nodes, and on the node that they contradict
+ * @param mentions statements about the faults on those nodes, and on the node that they contradict
  * @param sequel present if the wrong response was a stale read of a register or a set
  */
 public record FailureLead(
@@ -94,7 +94,7 @@ public record FailureLead(
         .filter(LateMessage::isAccepted)
         .filter(it -> incident.isPresent() && incident.get().mayFollow(it.deliveredNanos()))
         .max(Comparator.comparingLong(LateMessage::deliveredNanos))
-        .map(it -> plus(Stream.of(faultText(test).late(it))))
+        .map(it -> plus(Stream.of(nodeFaults(test).late(it))))
         .orElse(this);
   }
 
@@ -122,11 +122,9 @@ public record FailureLead(
       boolean isKnown = staleOutcome().map(StaleOutcome.CAUGHT_UP::equals).orElse(true);
       return isKnown ? this : new FailureLead(anomaly, nodes, observation, mentions);
     }
-    NodeFaultText text = faultText(test);
     List<FaultMention> ofWriter =
-        ofEarlier(unseen.get(), test.counterexample().orElseThrow().culprit(), text);
-    boolean isSuspect =
-        text.disable(ofWriter, node(unseen.get()).orElseThrow(), test.test().nodes().size());
+        ofEarlier(unseen.get(), test.counterexample().orElseThrow().culprit(), nodeFaults(test));
+    boolean isSuspect = NodeFaults.disable(ofWriter, test.test().nodes().size());
     return new FailureLead(
         isSuspect ? anomaly + " or lost write" : anomaly,
         nodes,
@@ -137,22 +135,22 @@ public record FailureLead(
   }
 
   /** Adds the faults on the node whose earlier answer the wrong response contradicts. */
-  private FailureLead withEarlier(Call earlier, Call wrong, NodeFaultText text) {
-    boolean isSameNode = node(earlier).equals(node(wrong));
+  private FailureLead withEarlier(Call earlier, Call wrong, NodeFaults faults) {
+    List<NodeFault> named = mentions.stream().flatMap(it -> it.faults().stream()).toList();
     return plus(
-        ofEarlier(earlier, wrong, text).stream()
-            .filter(it -> !(isSameNode && namedFaults().containsAll(it.faults()))));
+        ofEarlier(earlier, wrong, faults).stream().filter(it -> !named.containsAll(it.faults())));
   }
 
-  private static List<FaultMention> ofEarlier(Call earlier, Call wrong, NodeFaultText text) {
-    TimeSpan at = span(List.of(earlier));
-    long until = Math.min(wrong.returnedNanos(), at.endNanos() + IMMEDIATE_NANOS);
+  private static List<FaultMention> ofEarlier(Call earlier, Call wrong, NodeFaults faults) {
+    long until =
+        Math.min(wrong.returnedNanos(), span(List.of(earlier)).endNanos() + IMMEDIATE_NANOS);
     boolean isWrite =
         earlier.action() instanceof Action.Write
             || earlier.action() instanceof Action.CompareAndSet
             || earlier.action() instanceof Action.Add;
-    String request = isWrite ? "the write" : "the earlier request";
-    return node(earlier).map(it -> text.aroundEarlier(it, request, at, until)).orElse(List.of());
+    return request(earlier, isWrite ? RequestName.THE_WRITE : RequestName.THE_EARLIER_REQUEST)
+        .map(it -> faults.aroundEarlier(it, until))
+        .orElse(List.of());
   }
 
   /** The lines that follow the headline. */
@@ -169,11 +167,15 @@ public record FailureLead(
   }
 
   public List<String> faultLines() {
-    return mentions.stream().map(FaultMention::sentence).distinct().toList();
+    return mentions.stream().map(NodeFaultText::sentence).distinct().toList();
   }
 
   public List<InjectedFault> namedFaults() {
-    return mentions.stream().flatMap(it -> it.faults().stream()).distinct().toList();
+    return mentions.stream()
+        .flatMap(it -> it.faults().stream())
+        .map(NodeFault::fault)
+        .distinct()
+        .toList();
   }
 
   private Optional<String> sequelSentence(StaleSequel after) {
@@ -208,13 +210,13 @@ public record FailureLead(
   private static FailureLead ofExit(JudgedTest test, TestFinding finding, NodeRun run) {
     long end = run.endNanos();
     long since = Math.min(run.startNanos(), finding.fault().map(it -> it.startNanos()).orElse(end));
-    List<String> nodes = List.of(run.node());
+    NodeRequest exit = new NodeRequest(run.node(), new TimeSpan(end, end), RequestName.IMPLIED);
     return new FailureLead(
         test.text().name(finding),
-        nodes,
+        List.of(run.node()),
         "%s exited with %s at %s."
             .formatted(run.node(), FindingText.ending(run), ReportFormatter.time(end, 1)),
-        faultText(test).around(nodes, new TimeSpan(end, end), new TimeSpan(since, end)));
+        nodeFaults(test).around(List.of(exit), new TimeSpan(since, end)));
   }
 
   private static FailureLead ofRecovery(JudgedTest test, TestFinding finding, ProbeBasis probe) {
@@ -237,7 +239,7 @@ public record FailureLead(
         test.text().name(finding),
         nodes,
         ReportFormatter.listed(nodes) + " " + predicate + (isCured ? ", until a restart." : "."),
-        faultText(test).beforeFailure(nodes, since, finding.fault()));
+        nodeFaults(test).beforeFailure(nodes, since, finding.fault()));
   }
 
   private static String predicate(NodeFailure failure) {
@@ -254,11 +256,7 @@ public record FailureLead(
             .filter(write -> finding.type() == FindingType.LOST_WRITES);
     if (lost.isEmpty()) {
       return ofCounterexample(
-          found,
-          test.analysis().history(),
-          test.workload().model(),
-          test.recorded().faults(),
-          test.recorded().cutLinks());
+          found, test.analysis().history(), test.workload().model(), nodeFaults(test));
     }
     Call write = lost.get();
     long acknowledged = write.returnedNanos();
@@ -272,34 +270,28 @@ public record FailureLead(
     String name =
         HistoryIncidents.isDelete(write) ? HistoryIncidents.DELETED_KEY : test.text().name(finding);
     String loss = "acknowledged " + written(write) + at(write) + ", but no final read shows it";
-    return ofCalls(name, List.of(write), loss, faultText(test), window);
+    return ofCalls(name, requests(List.of(write)), loss, nodeFaults(test), window);
   }
 
   /**
    * Describes a counterexample of any history; the Jepsen suite calls this, too. Empty if its
    * operations name no node.
-   *
-   * @param cutLinks of the partitions that did not leak
    */
   public static Optional<FailureLead> ofCounterexample(
-      Counterexample found,
-      History history,
-      SequentialModel model,
-      List<InjectedFault> faults,
-      Map<InjectedFault, Grudge> cutLinks) {
+      Counterexample found, History history, SequentialModel model, NodeFaults faults) {
     List<Call> subjects = found.culprit() == null ? found.operations() : List.of(found.culprit());
     if (nodes(subjects).isEmpty()) {
       return Optional.empty();
     }
-    NodeFaultText text = new NodeFaultText(faults, cutLinks);
     List<Call> rejected = HistoryIncidents.rejectedWrite(found).stream().toList();
     if (!nodes(rejected).isEmpty()) {
       String rejection = rejection(rejected.getFirst(), found.culprit());
-      return ofCalls(HistoryIncidents.REJECTED_WRITE, rejected, rejection, text, span(rejected));
+      List<NodeRequest> write = requests(rejected, RequestName.THE_WRITE);
+      return ofCalls(HistoryIncidents.REJECTED_WRITE, write, rejection, faults, span(rejected));
     }
     Optional<Call> repeated = HistoryIncidents.repeatedWrite(found);
     if (repeated.isPresent()) {
-      return ofDuplicate(found, repeated.get(), text);
+      return ofDuplicate(found, repeated.get(), faults);
     }
     Optional<Call> contradicted =
         new CounterexampleOperations(found, history, model).contradicted();
@@ -317,24 +309,26 @@ public record FailureLead(
             .map(write -> missWindow(write, found.culprit(), sequel.orElseThrow(), faults))
             .orElse(new TimeSpan(span(subjects, found).startNanos(), span(subjects).endNanos()));
     String name = wasDeleted ? HistoryIncidents.DELETED_KEY : FindingText.name(found.kind());
-    return ofCalls(name, subjects, predicate, text, window)
+    return ofCalls(name, requests(subjects), predicate, faults, window)
         .map(it -> new FailureLead(it.anomaly, it.nodes, it.observation, it.mentions, sequel))
         .map(
-            it -> contradicted.map(call -> it.withEarlier(call, found.culprit(), text)).orElse(it));
+            it ->
+                contradicted.map(call -> it.withEarlier(call, found.culprit(), faults)).orElse(it));
   }
 
   /**
    * From a missed write to its read, or only to a crash that may have destroyed the write at once.
    */
-  private static TimeSpan missWindow(
-      Call write, Call read, StaleSequel sequel, List<InjectedFault> faults) {
+  private static TimeSpan missWindow(Call write, Call read, StaleSequel sequel, NodeFaults faults) {
     TimeSpan immediate =
         new TimeSpan(
             write.invokedNanos(),
             Math.min(read.returnedNanos(), write.returnedNanos() + IMMEDIATE_NANOS));
     boolean hasCrashed =
-        faults.stream()
-            .filter(it -> it.kind().traits().restartsNodes() && it.hits(node(read).orElseThrow()))
+        faults
+            .on(node(read).orElseThrow())
+            .filter(it -> it.kind().traits().restartsNodes())
+            .map(NodeFault::possible)
             .anyMatch(it -> immediate.overlapNanos(it.startNanos(), it.endNanos()) > 0);
     return hasCrashed && !sequel.outcome().equals(Optional.of(StaleOutcome.CAUGHT_UP))
         ? immediate
@@ -343,7 +337,7 @@ public record FailureLead(
 
   /** If the update got no answer, the faults at that time have probably caused a retry. */
   private static Optional<FailureLead> ofDuplicate(
-      Counterexample found, Call update, NodeFaultText faults) {
+      Counterexample found, Call update, NodeFaults faults) {
     String name = FindingText.name(found.kind());
     String time = ReportFormatter.time(update.invokedNanos(), 1);
     List<Call> read = List.of(found.culprit());
@@ -351,26 +345,27 @@ public record FailureLead(
       String twice =
           "returned %s twice%s; a client had sent it once, at %s"
               .formatted(written(update), at(found.culprit()), time);
-      return ofCalls(name, read, twice, faults, span(read, found));
+      return ofCalls(name, requests(read, RequestName.BY_TIME), twice, faults, span(read, found));
     }
     String once =
         "was sent %s once, at %s, without a definite answer; %s returned it twice%s"
             .formatted(written(update), time, nodes(read).getFirst(), at(found.culprit()));
-    return ofCalls(name, List.of(update), once, faults, span(List.of(update)));
+    List<Call> write = List.of(update);
+    return ofCalls(name, requests(write, RequestName.THE_WRITE), once, faults, span(write));
   }
 
   private static Optional<FailureLead> ofCalls(
       String anomaly,
-      List<Call> subjects,
+      List<NodeRequest> requests,
       String predicate,
-      NodeFaultText faults,
+      NodeFaults faults,
       TimeSpan window) {
-    List<String> nodes = nodes(subjects);
+    List<String> nodes = requests.stream().map(NodeRequest::node).distinct().sorted().toList();
     if (nodes.isEmpty()) {
       return Optional.empty();
     }
     String observation = FindingText.plain(ReportFormatter.listed(nodes) + " " + predicate + ".");
-    List<FaultMention> mentions = faults.around(nodes, span(subjects), window);
+    List<FaultMention> mentions = faults.around(requests, window);
     return Optional.of(new FailureLead(anomaly, nodes, observation, mentions));
   }
 
@@ -419,7 +414,10 @@ public record FailureLead(
     boolean isTransaction = first.invocation().f().equals("txn");
     if (calls.size() > 1) {
       String noun = isTransaction ? "transactions" : "operations";
-      return "ran " + calls.size() + " incompatible " + noun + when;
+      String from = ReportFormatter.time(span(calls).startNanos(), 1);
+      String to = ReportFormatter.time(span(calls).endNanos(), 1);
+      return "ran %d incompatible %s%s"
+          .formatted(calls.size(), noun, from.equals(to) ? when : " from " + from + " to " + to);
     }
     if (kind == AnomalyKind.INCOMPATIBLE_ORDER && first.action() instanceof Action.ReadSet) {
       return "returned two appends in the wrong order" + when;
@@ -443,6 +441,18 @@ public record FailureLead(
     return Optional.ofNullable(call.completion()).map(Op::responder);
   }
 
+  private static Optional<NodeRequest> request(Call call, RequestName name) {
+    return node(call).map(it -> new NodeRequest(it, span(List.of(call)), name));
+  }
+
+  private static List<NodeRequest> requests(List<Call> calls, RequestName name) {
+    return calls.stream().flatMap(call -> request(call, name).stream()).toList();
+  }
+
+  private static List<NodeRequest> requests(List<Call> subjects) {
+    return requests(subjects, subjects.size() == 1 ? RequestName.IMPLIED : RequestName.BY_TIME);
+  }
+
   private static List<String> nodes(List<Call> calls) {
     return calls.stream().flatMap(call -> node(call).stream()).distinct().sorted().toList();
   }
@@ -460,7 +470,7 @@ public record FailureLead(
             .orElseThrow());
   }
 
-  private static NodeFaultText faultText(JudgedTest test) {
-    return new NodeFaultText(test.recorded().faults(), test.recorded().cutLinks());
+  private static NodeFaults nodeFaults(JudgedTest test) {
+    return NodeFaults.of(test.recorded().faults(), test.test().nodes());
   }
 }

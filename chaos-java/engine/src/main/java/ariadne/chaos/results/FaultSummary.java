@@ -3,6 +3,7 @@ package ariadne.chaos.results;
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.PlayedSteps;
 import ariadne.chaos.analysis.SkippedFault;
+import ariadne.chaos.analysis.TestTally;
 import ariadne.chaos.evidence.Obstacle.ObstacleKind;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.LateMessage;
@@ -98,7 +99,10 @@ record FaultSummary(JudgedTest result) {
     if (counts.suggestFailovers()) {
       seen += " (slowest recovery: " + seconds(counts.slowestMillis() * 1_000_000) + ")";
     }
-    return seen;
+    int changes = result.test().exercise().elections();
+    return changes > counts.failovers()
+        ? seen + "; " + ReportFormatter.counted(changes, "leader change") + " from any cause"
+        : seen;
   }
 
   String lateMessages() {
@@ -163,10 +167,11 @@ record FaultSummary(JudgedTest result) {
     return Optional.of(advice + " (see docs/raft-libraries.md)");
   }
 
-  /** Whether the pace was to cause failovers, and saw none. */
+  /** Whether the pace was to cause failovers, and nothing showed a change of the leader. */
   boolean lacksFailovers() {
     return result.plan().pacesFailovers()
-        && result.recorded().nemesis().failovers().failovers() == 0;
+        && TestTally.failovers(result.recorded().nemesis().failovers(), result.test().leaders())
+            == 0;
   }
 
   /** Everything that makes the test weaker than its options suggest. */

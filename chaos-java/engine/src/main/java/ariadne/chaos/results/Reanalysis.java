@@ -39,10 +39,16 @@ import java.util.stream.Stream;
  * A stored test, judged again by the current rules. It changes none of the test's files.
  *
  * @param failure of the lab during the test
+ * @param lead the statements behind the first lines of the result, if it was judged again
  */
-public record Reanalysis(RunResult result, Optional<LabException> failure) {
+public record Reanalysis(
+    RunResult result, Optional<LabException> failure, Optional<FailureLead> lead) {
   private static final String UNCALIBRATED =
       "the test lacks the calibration that the rules of recovery need";
+
+  private Reanalysis(RunResult result, Optional<LabException> failure) {
+    this(result, failure, Optional.empty());
+  }
 
   /**
    * Judges the test in a directory, as far as its release stored the facts.
@@ -103,7 +109,8 @@ public record Reanalysis(RunResult result, Optional<LabException> failure) {
     }
     return new Reanalysis(
         isOld && hasRecoveryFinding(stored) ? kept(stored, UNCALIBRATED) : compared(result, stored),
-        recorded.failure());
+        recorded.failure(),
+        FailureLead.of(judged));
   }
 
   private static boolean hasRecoveryFinding(RunResult stored) {

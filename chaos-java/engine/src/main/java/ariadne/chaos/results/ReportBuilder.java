@@ -14,7 +14,6 @@ import ariadne.chaos.report.CounterexampleDrawing;
 import ariadne.chaos.report.FileLink;
 import ariadne.chaos.report.IncidentTimeline;
 import ariadne.chaos.report.NodeFacts;
-import ariadne.chaos.report.NodeFacts.MeasuredOffset;
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.OperationSpan;
 import ariadne.chaos.report.PhaseMark;
@@ -141,12 +140,12 @@ public final class ReportBuilder {
             drawn.operations(),
             drawn.arrows(),
             historySize,
-            result.test().leaders(),
             result.messages()));
   }
 
   public IncidentTimeline timeline() throws IOException {
-    TimelineBuilder builder = new TimelineBuilder(result.directory(), test, nodes, clocks());
+    TimelineBuilder builder =
+        new TimelineBuilder(result.directory(), test, nodes, result.recorded().clocks(plan));
     plan.contract()
         .declaredRoles()
         .ifPresent(it -> builder.note("Roles: " + it.description() + "."));
@@ -163,15 +162,6 @@ public final class ReportBuilder {
     return builder.build(
         result.incidents().plus(more),
         FailureLead.of(result).map(FailureLead::namedFaults).orElse(List.of()));
-  }
-
-  /** The offsets that remote nodes reported, or else those that the lab set. */
-  private List<MeasuredOffset> clocks() {
-    return !plan.hosts().isRemote() || result.test().samples().isEmpty()
-        ? result.recorded().nemesis().clockSteps()
-        : result.test().samples().stream()
-            .map(it -> new MeasuredOffset(it.node(), it.timeNanos(), it.offsetMillis()))
-            .toList();
   }
 
   private TestFacts facts() {

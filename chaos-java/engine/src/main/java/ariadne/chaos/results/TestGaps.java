@@ -39,6 +39,9 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
 
   private static final int MORE_ROUNDS = 10;
 
+  /** The steps of a schedule can cause as many failovers as the pace does. */
+  private static final int RAPID_FAILOVERS = 10;
+
   /** The most important conditions that the test did not create. */
   List<String> untested(JudgedTest result) {
     List<String> gaps = new ArrayList<>();
@@ -63,7 +66,8 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
         && !plan.hasRoles()
         && !plan.isReplay()
         && plan.pace() != FaultPace.FAILOVER
-        && !plan.pacesFailovers()) {
+        && !plan.pacesFailovers()
+        && result.recorded().nemesis().failovers().failovers() < RAPID_FAILOVERS) {
       gaps.add("rapid failovers");
     }
     gaps.add("other workloads");

@@ -93,6 +93,8 @@ public final class TestFixture {
   private PlayedSteps steps = PlayedSteps.NONE;
   private Exercise exercise = new Exercise(0.62, 0.71, false, 3, 2, 2, 1);
   private List<UnsyncedFile> unsynced = List.of();
+  private List<ElectedLeader> leaders =
+      List.of(new ElectedLeader("n1", 0), new ElectedLeader("n2", 3 * SECOND));
   private LabException failure;
   private boolean sound = true;
   private List<NodeState> samples =
@@ -349,6 +351,11 @@ public final class TestFixture {
     return this;
   }
 
+  public TestFixture withoutLeaders() {
+    leaders = List.of();
+    return this;
+  }
+
   public TestFixture stoppedEarly() {
     isStopped = true;
     return this;
@@ -402,6 +409,11 @@ public final class TestFixture {
     return this;
   }
 
+  public TestFixture withRuns(NodeRun... processes) {
+    runs = List.of(processes);
+    return this;
+  }
+
   public static NodeRun exit(int code, String lastWords) {
     return new NodeRun(
         "n2",
@@ -440,7 +452,7 @@ public final class TestFixture {
             "the lab \"paper\"",
             NODES,
             faults,
-            List.of(new ElectedLeader("n1", 0), new ElectedLeader("n2", 3 * SECOND)),
+            leaders,
             samples,
             samples,
             outage,

@@ -59,7 +59,7 @@ final class TestIncidentsTest {
     assertThat(incidents.all())
         .extracting(Incident::sentence)
         .containsExactly(
-            "Missed write from 5.000 s to 6.000 s: reads on n1 missed 2 writes on 2 keys,"
+            "Missed write between 5.000 s and 6.000 s: reads on n1 missed 2 writes on 2 keys,"
                 + " acknowledged by n2. No read ever returned any of those writes.",
             "Missed write at 15.000 s: reads on n1 missed 1 write on 1 key, acknowledged by n3."
                 + " Other reads on n3 returned it.");

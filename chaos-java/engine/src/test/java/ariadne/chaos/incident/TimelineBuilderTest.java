@@ -11,6 +11,7 @@ import ariadne.chaos.logs.LogCopier;
 import ariadne.chaos.report.IncidentTimeline;
 import ariadne.chaos.report.NodeFacts.MeasuredOffset;
 import ariadne.chaos.report.TimelineEvent;
+import ariadne.chaos.report.TimelineText;
 import ariadne.chaos.results.JournalFile;
 import ariadne.chaos.results.ReportBuilder;
 import ariadne.chaos.results.StoreDirectory;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -211,11 +213,99 @@ final class TimelineBuilderTest {
     assertThat(rows(timeline)).extracting(it -> it.nanos() / SECOND).containsExactly(1L, 5L, 9L);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {-150, 150})
+  void aLineThatNoReadingFitsIsUnplaced(int unmeasuredSkew) throws IOException {
+    Files.write(
+        logs.file("n1"),
+        Stream.of("3 a", "4 b", (18 + unmeasuredSkew) + " restarts", "20 c", "21 d")
+            .map(it -> it.split(" ", -1))
+            .map(it -> TestFixture.START.plusSeconds(Long.parseLong(it[0])) + " " + it[1])
+            .toList());
+
+    IncidentTimeline timeline = logs.build(new MeasuredOffset("n1", SECOND, 0));
+
+    assertThat(rows(timeline))
+        .extracting(it -> (it.isPlaced() ? it.nanos() / SECOND : "?") + " " + it.text())
+        .containsExactly("3 a", "4 b", "20 c", "21 d", "? restarts");
+    assertThat(TimelineText.of(timeline))
+        .contains("       ? n1 .  .     [unplaced, after 4.000 s, before 20.000 s] restarts");
+  }
+
+  /** The clock jumps at random, and is read only while the node is up. */
+  @Test
+  void aPlacedLineIsNearItsTrueTime() throws IOException {
+    long placed = 0;
+    for (int seed = 0; seed < 30; seed++) {
+      Random random = new Random(seed);
+      List<String> lines = new ArrayList<>(List.of(TestFixture.START + " at 0"));
+      List<MeasuredOffset> readings = new ArrayList<>();
+      long offset = 0;
+      boolean isRead = true;
+      for (int millis = 0; millis < 20_000; millis += 100) {
+        if (millis % 2_000 == 1_000) {
+          isRead = !isRead || random.nextBoolean();
+          offset = isRead ? random.nextInt(-3, 4) * 1_500L : random.nextInt(60, 900) * -1_000L;
+        }
+        if (isRead) {
+          readings.add(new MeasuredOffset("n1", millis * 1_000_000L, offset));
+        }
+        if (random.nextInt(isRead ? 3 : 15) == 0) {
+          lines.add(TestFixture.START.plusMillis(millis + offset) + " at " + millis);
+        }
+      }
+      Files.write(logs.file("n1"), lines);
+
+      for (TimelineEvent line : logs.build(readings.toArray(MeasuredOffset[]::new)).events()) {
+        if (line.role() == TimelineEvent.EventRole.LOG) {
+          long nanos = Long.parseLong(line.text().substring(3)) * 1_000_000;
+          assertThat(nanos)
+              .as("seed " + seed)
+              .isBetween(line.nanos() - SECOND / 4, line.lastNanos() + SECOND / 4);
+          placed += line.isPlaced() ? 1 : 0;
+        }
+      }
+    }
+    assertThat(placed).isGreaterThan(1_000);
+  }
+
+  @Test
+  void aLineWithoutADateIsPlacedOnlyIfItContinuesAnother() throws IOException {
+    Files.write(
+        logs.file("n1"),
+        List.of(
+            TestFixture.START.plusSeconds(2) + " a",
+            "  b",
+            "c",
+            TestFixture.START.plusSeconds(9) + " d"));
+
+    assertThat(rows(logs.build()))
+        .extracting(it -> it.isPlaced() + " " + it.text())
+        .containsExactly("true a", "true b", "true d", "false c");
+    assertThat(logs.builder().logged("n1", "c").proof().getFirst().text()).contains("unknown");
+  }
+
+  @Test
+  void anOperationOfTwoProofsHasOneRow() throws IOException {
+    List<Incident> incidents =
+        List.of(
+            Incident.ofNode("n1", SECOND, "One.", "read returns"),
+            Incident.ofNode("n1", SECOND, "Two.", "read returns and misses a write"));
+
+    assertThat(logs.builder().build(TestIncidents.NONE.plus(incidents), List.of()).events())
+        .filteredOn(it -> it.role() == TimelineEvent.EventRole.PROOF)
+        .extracting(TimelineEvent::text)
+        .containsExactly("read returns and misses a write");
+  }
+
   @Test
   void aLogWithoutAnyTimesSaysSo() throws IOException {
     Files.writeString(logs.file("n2"), "one\ntwo\n");
 
-    assertThat(logs.build().notes()).singleElement().asString().contains("n2 are rough estimates");
+    IncidentTimeline timeline = logs.build();
+
+    assertThat(timeline.notes()).singleElement().asString().contains("n2 have no recognized dates");
+    assertThat(TimelineText.of(timeline)).contains("[unplaced] one", "[unplaced] two");
   }
 
   @Test

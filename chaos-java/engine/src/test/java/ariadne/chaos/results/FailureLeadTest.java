@@ -219,8 +219,21 @@ final class FailureLeadTest {
   void aCycleNamesAllItsNodes() {
     assertThat(lines(TestFixture.missedUpdate()))
         .containsExactly(
-            "Lost update: n1 and n3 ran 2 incompatible transactions at 4.0 s.",
-            "n3 had clock skew at that time.");
+            "Lost update: n1 and n3 ran 2 incompatible transactions from 1.0 s to 4.0 s.",
+            "n3 had clock skew during its request at 4.0 s.");
+  }
+
+  @Test
+  void eachNodeGetsTheFaultsOfItsOwnRequest() {
+    TestFixture run =
+        TestFixture.missedUpdate()
+            .withInjected(
+                NodeFaultTextTest.fault(FaultKind.KILL, "n1", 4, 5),
+                NodeFaultTextTest.fault(FaultKind.PAUSE, "n3", 0, 1));
+    assertThat(FailureLead.of(run.result(Path.of("store"))).orElseThrow().faultLines())
+        .containsExactlyInAnyOrder(
+            "n1 was killed 1 s after its request at 3.0 s.",
+            "n3 was paused until 1 s before its request at 4.0 s.");
   }
 
   @Test
@@ -278,7 +291,7 @@ final class FailureLeadTest {
     assertThat(lines(run))
         .containsExactly(
             "A rejected write took effect: n3 rejected 8 at 3.0 s, but n2 returned it at 6.0 s.",
-            "n3 had clock skew at that time.");
+            "n3 had clock skew during the write.");
     assertThat(lines(TestFixture.of("register").ok(6, "n2", "read", 1, "8")).getFirst())
         .startsWith("Value from nowhere: ");
   }

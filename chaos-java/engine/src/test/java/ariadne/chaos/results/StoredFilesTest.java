@@ -109,7 +109,7 @@ final class StoredFilesTest {
             "2026-11-23 12:00:09.000 INFO  long after the read");
     assertThat(directory.resolve("index.html"))
         .content()
-        .contains("n2 was leader")
+        .doesNotContain("n2 was leader") // Its last sample as the leader is at 3 s.
         .contains("from a cache")
         .doesNotContain("<b>reads");
 

@@ -12,6 +12,7 @@ import ariadne.chaos.report.IncidentTimeline;
 import ariadne.chaos.report.IncidentTimeline.LoggedTrace;
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.RunNote;
+import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Contract;
 import ariadne.checker.edn.Edn;
@@ -54,9 +55,11 @@ final class TestSummaryTest {
             List.of(),
             List.of(),
             List.of(
-                new LoggedTrace("n1", "Connection refused", "", 9, 1, "", false, false),
-                new LoggedTrace("n2", "Traceback", "", 1, 1, "", false, false),
-                new LoggedTrace("n3", "KeyError: 7", "kv.py:12", 2, 2, "", false, false)),
+                new LoggedTrace(
+                    "n1", "Connection refused", "", 9, new TimeSpan(1, 1), "", false, false),
+                new LoggedTrace("n2", "Traceback", "", 1, new TimeSpan(1, 1), "", false, false),
+                new LoggedTrace(
+                    "n3", "KeyError: 7", "kv.py:12", 2, new TimeSpan(2, 2), "", false, false)),
             List.of());
 
     assertThat(summary(TestFixture.unanswered()).result(List.of(), timeline).sentence())
@@ -172,6 +175,9 @@ final class TestSummaryTest {
             .withFailovers(counts, 0)
             .withReplicas(TestFixture.replicas(Optional.of(rotation), List.of()));
     assertThat(printedAtFailoverPace(run).replaceAll("\\s+", " "))
+        .contains("2 leader changes from any cause")
+        .doesNotContain("saw no change of leader", "failovers (none seen)");
+    assertThat(printedAtFailoverPace(run.withoutLeaders()).replaceAll("\\s+", " "))
         .contains(
             "none seen in 9 isolations of a minority, the longest for 20.0 s",
             "the other nodes acknowledged no write for 20.0 s",

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -116,6 +117,18 @@ public final class LogReason {
   /** The worst error of a program that has not exited. Empty if it logged none. */
   public static String ofFailure(Collection<String> log, LongPredicate isNeighbour) {
     return text(new LogReason(log, isNeighbour).failure());
+  }
+
+  /** The same among the errors whose messages pass a test. */
+  public static String ofFailureAmong(Collection<String> log, Predicate<String> counts) {
+    LogReason reason = new LogReason(log, pid -> false);
+    reason.errors.removeIf(it -> !counts.test(text(it)));
+    return text(reason.failure());
+  }
+
+  /** The messages of all errors, as a reason quotes them. */
+  public static List<String> errors(Collection<String> log) {
+    return new LogReason(log, pid -> false).errors.stream().map(LogReason::text).toList();
   }
 
   /** The message of the last stack trace. */

@@ -96,6 +96,7 @@ final class LabTruthTest {
     journal = StoreJournal.read(test, history);
     journal.assertAcknowledgements(history, NODES);
     assertLogTimes();
+    new ExplanationOracle(test, history, journal).check(output);
     assertFaults();
     assertOutage(ending);
     if (pace.equals("failover")) {

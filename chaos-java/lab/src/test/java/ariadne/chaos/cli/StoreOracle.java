@@ -55,6 +55,7 @@ final class StoreOracle {
   private final StoreJournal journal;
   private final long workedNanos;
   private final List<String> firstView;
+  private final ExplanationOracle explanation;
 
   StoreOracle(GeneratedStore store, Path test, int exitCode, String output) throws IOException {
     this.store = store;
@@ -65,6 +66,7 @@ final class StoreOracle {
     json = JsonValues.object(Files.readString(test.resolve("results.json")));
     history = HistoryReader.read(test.resolve("history.edn")).ops();
     journal = StoreJournal.read(test, history);
+    explanation = new ExplanationOracle(test, history, journal);
     firstView = Files.readAllLines(test.resolve("timeline.txt")).stream().limit(60).toList();
     String round = Files.readAllLines(test.resolve("rounds.edn")).getLast();
     workedNanos = new EdnMap((Map<?, ?>) Edn.parse(round)).number("worked-nanos");
@@ -159,6 +161,11 @@ final class StoreOracle {
           .anyMatch(it -> it.texts("tags").contains(excuse));
     }
     checkFigures();
+    explanation.check(output);
+    if (store.has(StoreTrait.TRACES, "yes") && store.bug() != StoreBug.UNREADABLE_KEY) {
+      // A key that no read ever returned gives no time at which the nodes worked.
+      assertThat(output).as("routine error").doesNotContain("Its log says: LookupError");
+    }
   }
 
   private void checkFigures() {

@@ -511,6 +511,8 @@ def main():
     save("process-" + NODE, uuid.uuid4().hex)
     if IS_RESTARTED:
         save("restarted", "yes")
+    if trait("TRACES") == "yes":
+        log_caught_exception()
     # The lab counts a power cut only if the node uses its disk.
     pathlib.Path(os.environ["LAB_DATA"], "started").write_text(NODE)
     if OWN_BUG == "fails-to-start" and IS_RESTARTED:

@@ -17,8 +17,7 @@ import java.util.Optional;
  *     its order. If empty, the page draws one arrow: to the wrong or last invoked operation, from
  *     the last one that returned before it
  * @param historySize number of operations in the whole history
- * @param leaders of the whole test, in the order of time; empty if they are not known
- * @param messages what they said around the operations
+ * @param messages what the nodes said around the operations
  */
 public record CounterexampleDrawing(
     String sentence,
@@ -26,7 +25,6 @@ public record CounterexampleDrawing(
     List<DrawnOperation> operations,
     List<Arrow> arrows,
     long historySize,
-    List<ElectedLeader> leaders,
     MessageDrawing messages) {
 
   /** Without a word on the nodes. */
@@ -36,7 +34,7 @@ public record CounterexampleDrawing(
       List<DrawnOperation> operations,
       List<Arrow> arrows,
       long historySize) {
-    this(sentence, key, operations, arrows, historySize, List.of(), MessageDrawing.NONE);
+    this(sentence, key, operations, arrows, historySize, MessageDrawing.NONE);
   }
 
   public CounterexampleDrawing {
@@ -44,7 +42,6 @@ public record CounterexampleDrawing(
     Objects.requireNonNull(key);
     operations = List.copyOf(operations);
     arrows = List.copyOf(arrows);
-    leaders = List.copyOf(leaders);
 
     for (Arrow arrow : arrows) {
       Objects.checkIndex(arrow.from(), operations.size());
@@ -76,6 +73,10 @@ public record CounterexampleDrawing(
 
     boolean returned() {
       return returnNanos != OperationSpan.NEVER;
+    }
+
+    TimeSpan time() {
+      return new TimeSpan(invokeNanos, Math.max(invokeNanos, lastNanos()));
     }
 
     /** When it returned, or was invoked if it never did. */
@@ -126,14 +127,6 @@ public record CounterexampleDrawing(
   /** The highlighted operation, or the first one. */
   DrawnOperation mainOperation() {
     return operations.get(Math.max(0, markedOperation()));
-  }
-
-  /** Who led when an operation was invoked, as far as the lab saw it. */
-  Optional<String> leader(DrawnOperation operation) {
-    return leaders.stream()
-        .filter(leader -> leader.timeNanos() <= operation.invokeNanos())
-        .reduce((earlier, later) -> later)
-        .map(ElectedLeader::node);
   }
 
   private int wrongOperation() {

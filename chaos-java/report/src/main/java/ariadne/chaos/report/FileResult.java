@@ -51,7 +51,7 @@ public record FileResult(
       page.append("</section>");
     }
     counterexample.ifPresent(
-        drawing -> page.append(VerdictHead.counterexample(drawing, verdict.sentence(), List.of())));
+        drawing -> page.append(VerdictHead.counterexample(drawing, verdict.sentence(), "")));
     if (!checks.isEmpty()) {
       page.append("<h2>The checks</h2><div class=\"card wide\"><table><tbody>");
       for (List<String> check : checks) {

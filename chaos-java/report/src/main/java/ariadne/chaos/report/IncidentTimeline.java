@@ -11,7 +11,7 @@ import java.util.Set;
  *
  * @param summary how many incidents there were, and what they share
  * @param incidents that of the verdict, other failures in the order of time, and then outages
- * @param events in the order of time
+ * @param events in the order of time, and then the unplaced ones
  * @param traces the new ones first, then the recurring ones, and otherwise in the order of time
  * @param notes which times are estimates, and what was left out
  */
@@ -45,6 +45,7 @@ public record IncidentTimeline(
    * A distinct stack trace or panic of one node.
    *
    * @param source file and line; empty if the trace names none
+   * @param time of its first occurrence; longer than an instant if only bounds are known
    * @param text the beginning of its first occurrence
    * @param isNew whether it first occurred at the first incident
    * @param recurs whether the node still logged it at the end, and no fault explains that
@@ -54,16 +55,23 @@ public record IncidentTimeline(
       String message,
       String source,
       long count,
-      long nanos,
+      TimeSpan time,
       String text,
       boolean isNew,
       boolean recurs) {
+    /** The earliest time at which it may have occurred. */
+    public long nanos() {
+      return time.startNanos();
+    }
+
     public String sentence() {
       return "%s %s %s%s: %s"
           .formatted(
               node,
               count == 1 ? "at" : ReportFormatter.counted(count, "time") + " from",
-              ReportFormatter.time(nanos, 3),
+              time.lengthNanos() == 0
+                  ? ReportFormatter.time(nanos(), 3)
+                  : "an unknown time" + TimelineEvent.bounds(nanos(), time.endNanos()),
               source.isEmpty() ? "" : ", in " + source,
               message);
     }

@@ -33,9 +33,7 @@ final class PageData {
     tree.put("windows", windows(ThroughputWindows.of(operations, endNanos)));
     tree.put("faults", bands.stream().map(PageData::fault).toList());
     tree.put("phases", page.phases().stream().map(PageData::phase).toList());
-    List<Leadership> leaderships = new ArrayList<>(page.nodes().leaderships());
-    leaderships.addAll(Leadership.of(page.test().samples()));
-    tree.put("leaderships", leaderships.stream().map(PageData::leadership).toList());
+    tree.put("leaderships", page.leaderships().stream().map(PageData::leadership).toList());
     tree.put("down", page.nodes().downtimes().stream().map(it -> down(it, endNanos)).toList());
     List<MeasuredOffset> readings = page.nodes().clockReadings();
     tree.put("clocks", readings.isEmpty() ? clocks(page.test().samples()) : sparseClocks(readings));

@@ -47,9 +47,16 @@ final class PageHead {
     return page.counterexample()
         .map(
             drawing ->
-                VerdictHead.counterexample(drawing, page.verdict().sentence(), page.test().faults())
+                VerdictHead.counterexample(
+                        drawing, page.verdict().sentence(), context(page, drawing))
                     + drawing.messages().html())
         .orElse("");
+  }
+
+  private static String context(ReportData page, CounterexampleDrawing drawing) {
+    return drawing.operations().isEmpty()
+        ? ""
+        : OperationContext.of(drawing.mainOperation(), page.test(), page.leaderships()).text();
   }
 
   static String facts(ReportData page) {
@@ -96,7 +103,8 @@ final class PageHead {
           tiles,
           count(exercise.elections()),
           "",
-          (exercise.elections() == 1 ? "leader change seen; " : "leader changes seen; ")
+          (exercise.elections() == 1 ? "leader change" : "leader changes")
+              + " seen, from any cause; "
               + counted(exercise.restarts(), "node restart"));
     }
   }

@@ -3,6 +3,7 @@ package ariadne.chaos.report;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * All data of the report page. Lists may be empty; the page then omits their section.
@@ -59,5 +60,11 @@ public record ReportData(
       end = Math.max(end, downtime.startNanos());
     }
     return Math.max(end, 1);
+  }
+
+  /** The terms that polls of the nodes showed; empty if the database reports none. */
+  List<Leadership> leaderships() {
+    return Stream.concat(nodes.leaderships().stream(), Leadership.of(test.samples()).stream())
+        .toList();
   }
 }

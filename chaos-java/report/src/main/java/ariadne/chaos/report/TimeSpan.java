@@ -33,4 +33,13 @@ public record TimeSpan(long startNanos, long endNanos) {
   public long overlapNanos(long fromNanos, long toNanos) {
     return Math.max(0, Math.min(endNanos, toNanos) - Math.max(startNanos, fromNanos));
   }
+
+  /** The time between the two; 0 if they touch or overlap. */
+  public long distanceNanos(TimeSpan other) {
+    return Math.max(0, Math.max(startNanos - other.endNanos, other.startNanos - endNanos));
+  }
+
+  public boolean contains(TimeSpan other) {
+    return startNanos <= other.startNanos && other.endNanos <= endNanos;
+  }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
  * @param lastNanos the time of the last of its lines, or the end of a fault
  * @param count how many log lines it stands for
  * @param series events with the same number repeat each other, and are folded into one row
+ * @param isPlaced false for a log line whose time is unknown; its two times are then only bounds
  */
 public record TimelineEvent(
     EventRole role,
@@ -19,7 +20,11 @@ public record TimelineEvent(
     long lastNanos,
     String text,
     long count,
-    int series) {
+    int series,
+    boolean isPlaced) {
+  /** A bound at this distance from second 0 is no bound. */
+  public static final long UNBOUNDED_NANOS = 1_000_000_000_000_000L;
+
   /** The sources of events. A detail adds little to the row of its fault, as its end does. */
   public enum EventRole {
     LOG,
@@ -40,7 +45,14 @@ public record TimelineEvent(
   }
 
   private TimelineEvent plus(TimelineEvent next) {
-    return new TimelineEvent(role, nodes, nanos, next.lastNanos, text, count + next.count, series);
+    return new TimelineEvent(
+        role, nodes, nanos, next.lastNanos, text, count + next.count, series, isPlaced);
+  }
+
+  /** The bounds of an unknown time in words, each after a comma. The script does the same. */
+  static String bounds(long fromNanos, long toNanos) {
+    return (fromNanos > -UNBOUNDED_NANOS ? ", after " + ReportFormatter.time(fromNanos, 3) : "")
+        + (toNanos < UNBOUNDED_NANOS ? ", before " + ReportFormatter.time(toNanos, 3) : "");
   }
 
   public boolean overlaps(TimeSpan span) {

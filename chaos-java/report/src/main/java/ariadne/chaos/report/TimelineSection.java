@@ -23,6 +23,8 @@ final class TimelineSection {
             timeline.nodes(),
             "incidents",
             timeline.incidents().stream().map(TimelineSection::incident).toList(),
+            "unbounded",
+            TimelineEvent.UNBOUNDED_NANOS / 1000,
             "events",
             timeline.events().stream().map(TimelineSection::event).toList());
     return PageTemplate.fill(
@@ -60,7 +62,8 @@ final class TimelineSection {
         event.lastNanos() / 1000,
         event.text(),
         event.count(),
-        event.series());
+        event.series(),
+        event.isPlaced() ? 1 : 0);
   }
 
   static String traces(IncidentTimeline timeline) {

@@ -88,7 +88,8 @@ public final class TimelineText {
   }
 
   private void row(TimelineEvent row) {
-    out.append(String.format(Locale.ROOT, "%8.3f ", row.nanos() / 1e9));
+    out.append(
+        row.isPlaced() ? String.format(Locale.ROOT, "%8.3f ", row.nanos() / 1e9) : "       ? ");
     for (String node : timeline.nodes()) {
       boolean isHere = row.nodes().isEmpty() || row.nodes().contains(node);
       out.append(isHere ? node : "." + " ".repeat(node.length() - 1)).append(' ');
@@ -100,7 +101,10 @@ public final class TimelineText {
           case FAULT, STOP, DETAIL, PROCESS -> "** ";
           case PROOF -> ">> ";
         });
-    if (row.count() > 1) {
+    if (!row.isPlaced()) {
+      out.append(row.count() > 1 ? "[" + ReportFormatter.count(row.count()) + "x " : "[");
+      out.append("unplaced" + TimelineEvent.bounds(row.nanos(), row.lastNanos()) + "] ");
+    } else if (row.count() > 1) {
       out.append(
           "[%sx until %s] "
               .formatted(

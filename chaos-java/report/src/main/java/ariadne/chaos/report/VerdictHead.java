@@ -6,7 +6,6 @@ import static ariadne.chaos.report.ReportFormatter.html;
 
 import ariadne.chaos.report.ReportVerdict.VerdictBrief;
 import ariadne.chaos.report.RunNote.NotePriority;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -113,9 +112,9 @@ final class VerdictHead {
    * The section with the counterexample.
    *
    * @param said the sentence that stands above it already
+   * @param context the leaders and faults at the main operation; may be empty
    */
-  static String counterexample(
-      CounterexampleDrawing drawing, String said, List<FaultRecord> faults) {
+  static String counterexample(CounterexampleDrawing drawing, String said, String context) {
     if (drawing.operations().isEmpty()) {
       return "";
     }
@@ -153,32 +152,8 @@ final class VerdictHead {
             count(drawing.operations().size()),
             of,
             html(key),
-            nodes(drawing, faults),
+            context.isEmpty() ? "" : "<p class=\"soft\">" + html(context) + "</p>",
             rows);
-  }
-
-  /** Who led, and what the lab did to the nodes during the main operation; empty if nothing. */
-  private static String nodes(CounterexampleDrawing drawing, List<FaultRecord> faults) {
-    CounterexampleDrawing.DrawnOperation operation = drawing.mainOperation();
-    List<String> facts = new ArrayList<>();
-    drawing.leader(operation).ifPresent(node -> facts.add(node + " was leader"));
-    faults.stream()
-        .filter(
-            fault ->
-                fault.notReal().isEmpty()
-                    && fault.startNanos() <= operation.lastNanos()
-                    && (fault.endNanos() < fault.startNanos()
-                        || fault.endNanos() >= operation.invokeNanos()))
-        .forEach(fault -> facts.add(fault.kind() + " " + fault.target()));
-    return facts.isEmpty()
-        ? ""
-        : "<p class=\"soft\">During the "
-            + html(operation.text())
-            + " at "
-            + ReportFormatter.time(operation.invokeNanos(), 1)
-            + ": "
-            + html(String.join("; ", facts))
-            + ".</p>";
   }
 
   private static String row(CounterexampleDrawing.DrawnOperation operation) {

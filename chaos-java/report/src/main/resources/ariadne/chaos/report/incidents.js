@@ -3,7 +3,7 @@
 
 /**
  * @typedef {{role: string, nodes: string[], time: number, last: number, text: string,
- *   count: number, series: number}} TimelineRow
+ *   count: number, series: number, isPlaced: number}} TimelineRow
  * @typedef {{sentence: string, at: number, revealed: number, from: number, to: number,
  *   keySeries: number[]}} Incident
  */
@@ -20,12 +20,14 @@ const Incidents = (() => {
   if (!element("data")) return { times: [] };
 
   /**
-   * @type {{nodes: string[], incidents: Incident[],
-   *   events: [string, string[], number, number, string, number, number][]}}
+   * @type {{nodes: string[], incidents: Incident[], unbounded: number,
+   *   events: [string, string[], number, number, string, number, number, number][]}}
    */
   const data = JSON.parse(element("data").textContent || "");
-  const events = data.events.map(([role, nodes, time, last, text, count, series]) =>
-    ({ role, nodes: nodes.length ? nodes : data.nodes, time, last, text, count, series }));
+  const events = data.events.map(([role, named, time, last, text, count, series, isPlaced]) => {
+    const nodes = named.length ? named : data.nodes;
+    return { role, nodes, time, last, text, count, series, isPlaced };
+  });
   /** @type {Set<number>} */
   const unfolded = new Set();
   let index = 0;
@@ -34,6 +36,13 @@ const Incidents = (() => {
 
   /** @param {number} micros */
   const seconds = micros => (micros / 1e6).toFixed(3);
+
+  /**
+   * The two times of an unplaced row are only bounds.
+   * @param {TimelineRow} row
+   */
+  const bounds = row => (row.time > -data.unbounded ? `, after ${seconds(row.time)} s` : "")
+    + (row.last < data.unbounded ? `, before ${seconds(row.last)} s` : "");
 
   /** @param {TimelineRow[]} all */
   function folded(all) {
@@ -66,7 +75,8 @@ const Incidents = (() => {
       line.classList.add("is-long");
       line.title = row.text;
     }
-    add(line, "time", seconds(row.time));
+    line.classList.toggle("is-unplaced", !row.isPlaced);
+    add(line, "time", row.isPlaced ? seconds(row.time) : "?");
     const columns = data.nodes.filter(node => row.nodes.includes(node));
     for (const node of columns) {
       const cell = add(line, "div");
@@ -74,7 +84,7 @@ const Incidents = (() => {
       cell.dataset.nodes = columns.join(" ");
       if (row.count > 1) {
         const count = add(cell, "button",
-          `${row.count.toLocaleString("en")}× until ${seconds(row.last)}`);
+          row.count.toLocaleString("en") + (row.isPlaced ? `× until ${seconds(row.last)}` : "×"));
         count.className = row.count >= FLOOD_LINES ? "flood" : "";
         count.title = "Show or fold these similar lines";
         count.onclick = () => {
@@ -82,6 +92,7 @@ const Incidents = (() => {
           draw();
         };
       }
+      if (!row.isPlaced) add(cell, "i", `unplaced${bounds(row)}: `);
       cell.append(row.text);
     }
   }
@@ -104,17 +115,25 @@ const Incidents = (() => {
     box.scrollTop = scrolled;
   }
 
+  /**
+   * The name of a node also finds the rows in its column.
+   * @param {TimelineRow} row
+   * @param {string} query in lower case
+   */
+  const matches = (row, query) =>
+    row.text.toLowerCase().includes(query) || row.nodes.some(node => node.toLowerCase() === query);
+
   function draw() {
     const incident = data.incidents[index];
     const query = element("search").value.trim().toLowerCase();
     const margin = level < 2 ? 0 : 2 ** level * 1e6;
     const [from, to] = [incident.from - margin, incident.to + margin];
     const chosen = events.filter(event =>
-      query ? event.text.toLowerCase().includes(query) : event.last >= from && event.time <= to);
+      query ? matches(event, query) : event.last >= from && event.time <= to);
     const all = folded(chosen);
     let rows = query || level ? all : all.filter(row => incident.keySeries.includes(row.series));
     if (!query && rows.length === all.length) level = Math.max(level, 1);
-    const before = rows.filter(row => row.time < incident.at).length;
+    const before = rows.filter(row => row.isPlaced && row.time < incident.at).length;
     const first = Math.max(0, Math.min(before - MAX_ROWS / 2, rows.length - MAX_ROWS));
     rows = rows.slice(first, first + MAX_ROWS);
 

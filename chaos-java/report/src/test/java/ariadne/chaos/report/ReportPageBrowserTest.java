@@ -146,7 +146,12 @@ final class ReportPageBrowserTest {
 
   private static TimelineEvent line(long second, String node, String text, int series) {
     long nanos = second * 1_000_000_000;
-    return new TimelineEvent(EventRole.LOG, List.of(node), nanos, nanos, text, 1, series);
+    return new TimelineEvent(EventRole.LOG, List.of(node), nanos, nanos, text, 1, series, true);
+  }
+
+  private static TimelineEvent unplaced() {
+    long open = TimelineEvent.UNBOUNDED_NANOS;
+    return new TimelineEvent(EventRole.LOG, List.of("n2"), 40_000_000_000L, open, "e", 1, 5, false);
   }
 
   @Test
@@ -164,7 +169,8 @@ final class ReportPageBrowserTest {
                 line(2, "n2", "a2", 1),
                 line(3, "n1", "b", 2),
                 line(7, "n1", "c", 3),
-                line(30, "n1", "d</script><b>", 4)),
+                line(30, "n1", "d</script><b>", 4),
+                unplaced()),
             List.of(),
             List.of());
 
@@ -191,10 +197,15 @@ final class ReportPageBrowserTest {
                 control("search").dispatchEvent(new Event("input"));
                 note();
                 seen.push(document.querySelectorAll("#incidents b").length);
+                control("search").value = "N2";
+                control("search").dispatchEvent(new Event("input"));
+                note();
+                seen.push(document.querySelector(".is-unplaced").textContent);
                 document.body.dataset.seen = seen.join(" ");
                 """));
 
-    assertThat(body(dom)).contains("data-seen=\"a true aa a ab abc d a d 0\"");
+    assertThat(body(dom))
+        .contains("data-seen=\"a true aa a ab abc d a d 0 ae ?unplaced, after 40.000 s: e\"");
   }
 
   @Test
@@ -202,7 +213,8 @@ final class ReportPageBrowserTest {
     List<TimelineEvent> events = new ArrayList<>();
     IntStream.range(0, 40).forEach(i -> events.add(line(i, "n3", "word ".repeat(80), i)));
     long nanos = 40_000_000_000L;
-    events.add(new TimelineEvent(EventRole.PROOF, List.of("n1"), nanos, nanos, "wrong", 1, 40));
+    events.add(
+        new TimelineEvent(EventRole.PROOF, List.of("n1"), nanos, nanos, "wrong", 1, 40, true));
     events.add(line(41, "n1", "hidden", 41));
     Set<Integer> key = IntStream.rangeClosed(0, 40).boxed().collect(Collectors.toSet());
     IncidentView view = new IncidentView("one", 0, nanos, new TimeSpan(0, 2 * nanos), key);

@@ -103,7 +103,6 @@ final class ReportPageTest {
                             1, HOSTILE, HOSTILE, OperationOutcome.OK, 1, 2, true, false)),
                     List.of(),
                     1,
-                    List.of(new ElectedLeader(HOSTILE, 0)),
                     new MessageDrawing(
                         List.of(new DrawnMessage(HOSTILE, HOSTILE, HOSTILE, 1, 2, HOSTILE, 1)),
                         HOSTILE))),

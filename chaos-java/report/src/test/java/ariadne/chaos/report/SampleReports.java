@@ -66,7 +66,6 @@ final class SampleReports {
             drawing.operations(),
             drawing.arrows(),
             drawing.historySize(),
-            drawing.leaders(),
             new MessageDrawing(messages, "")));
   }
 

@@ -33,14 +33,26 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Words findings for people. No code reads these sentences back. */
-public record FindingText(Evidence evidence, Contract contract) {
+/**
+ * Words findings for people. No code reads these sentences back.
+ *
+ * @param routineReasons the processes whose {@link NodeRun#reason} is an error that working
+ *     processes logged too, each with its worst other error, which may be empty
+ */
+public record FindingText(
+    Evidence evidence, Contract contract, Map<NodeRun, String> routineReasons) {
   private static final Pattern COLOUR = Pattern.compile("\\x1b\\[[\\d;]*m");
   private static final Pattern CONTROL =
       Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}]");
+
+  /** For evidence without the logs. */
+  public FindingText(Evidence evidence, Contract contract) {
+    this(evidence, contract, Map.of());
+  }
 
   /** What was observed, and what the contract says or could say about it. */
   public String sentence(TestFinding finding) {
@@ -249,10 +261,16 @@ public record FindingText(Evidence evidence, Contract contract) {
         .orElse("an unknown code");
   }
 
-  private static String logged(NodeRun run) {
-    return run.fatalTrace()
-        .map(it -> " Its stack trace says: " + closed(quoted(it)))
-        .orElse(run.reason().isEmpty() ? "" : " Its log says: " + closed(run.reason()));
+  private String logged(NodeRun run) {
+    if (run.fatalTrace().isPresent()) {
+      return " Its stack trace says: " + closed(quoted(run.fatalTrace().orElseThrow()));
+    } else if (run.end() == NodeRun.RunEnd.EXITED && routineReasons.containsKey(run)) {
+      // An error that a process survived once may still have ended it.
+      return " Its last error may be unrelated, as working nodes logged it too: "
+          + closed(run.reason());
+    }
+    String reason = routineReasons.getOrDefault(run, run.reason());
+    return reason.isEmpty() ? "" : " Its log says: " + closed(reason);
   }
 
   /** The message of a trace, with its source line. */
@@ -306,10 +324,7 @@ public record FindingText(Evidence evidence, Contract contract) {
             ? " If it is only slow, raise --start-seconds."
             : "")
         + damageRemark(finding, basis)
-        + run(finding)
-            .filter(run -> !symptom.contains(run.reason()))
-            .map(FindingText::logged)
-            .orElse("");
+        + run(finding).filter(run -> !symptom.contains(run.reason())).map(this::logged).orElse("");
   }
 
   private String damageRemark(TestFinding finding, ProbeBasis basis) {
