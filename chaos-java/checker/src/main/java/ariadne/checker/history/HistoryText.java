@@ -140,9 +140,10 @@ final class HistoryText {
         "%s has the histories of several tests, such as %s and %s: unpack it, and give one";
     return top
         + inFolder(name -> files.contains(top + name))
-            .orElseThrow(() ->
-                new BadHistoryException(
-                    several.formatted(source, histories.getFirst(), histories.getLast())));
+            .orElseThrow(
+                () ->
+                    new BadHistoryException(
+                        several.formatted(source, histories.getFirst(), histories.getLast())));
   }
 
   private static String folder(String name) {
