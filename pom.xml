@@ -6,7 +6,7 @@
 
   <groupId>ariadne</groupId>
   <artifactId>ariadne</artifactId>
-  <version>0.8.0</version>
+  <version>0.9.0</version>
   <packaging>pom</packaging>
   <name>Ariadne</name>
   <description>A Multi-Paxos database whose log is a chain, and the chaos lab that tests it.</description>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>ariadne</groupId>
     <artifactId>ariadne</artifactId>
-    <version>0.8.0</version>
+    <version>0.9.0</version>
   </parent>
   <artifactId>ariadne-chaos-java</artifactId>
   <packaging>pom</packaging>

@@ -39,7 +39,7 @@
       (or (run-program "ariadne" "--java") (leiningen.core.main/abort))
       chosen)))
 
-(defproject ariadne/jepsen-tests "0.8.0"
+(defproject ariadne/jepsen-tests "0.9.0"
   :description "Jepsen tests of Ariadne, checked by Knossos, Elle and its own checker"
   :min-lein-version "2.9.0"
   :dependencies [[org.clojure/clojure "1.12.5"]

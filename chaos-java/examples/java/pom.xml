@@ -14,9 +14,9 @@
   <dependencies>
     <!-- "mvn install -DskipTests" in a clone of Ariadne puts it on this machine. The group gets
          another name with the first public release. -->
-    <dependency><groupId>ariadne</groupId><artifactId>ariadne-junit</artifactId><version>0.8.0</version><scope>test</scope></dependency>
+    <dependency><groupId>ariadne</groupId><artifactId>ariadne-junit</artifactId><version>0.9.0</version><scope>test</scope></dependency>
     <!-- Only CacheTest needs the checker. -->
-    <dependency><groupId>ariadne</groupId><artifactId>ariadne-checker</artifactId><version>0.8.0</version><scope>test</scope></dependency>
+    <dependency><groupId>ariadne</groupId><artifactId>ariadne-checker</artifactId><version>0.9.0</version><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>6.1.3</version><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>3.27.7</version><scope>test</scope></dependency>
   </dependencies>

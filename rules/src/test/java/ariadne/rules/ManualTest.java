@@ -59,14 +59,9 @@ class ManualTest {
   }
 
   @Test
-  void noPageNamesAnOldRelease() throws Exception {
-    // Figures are measured again for a release, so they may be old until the version is raised.
-    boolean figuresMayBeOld = launcher(0, "--version").startsWith("ariadne 0.8.");
+  void noPageNamesAnOldRelease() {
     List<String> found = new ArrayList<>();
     for (MarkdownPage page : pages) {
-      if (figuresMayBeOld && page.file().endsWith("figures.md")) {
-        continue;
-      }
       for (String section : String.join("\n", page.lines()).split("\n(?=## )", -1)) {
         if (SECTIONS_WITH_RELEASES.stream().noneMatch(it -> section.startsWith(it + "\n"))) {
           OLD_RELEASE
