@@ -176,7 +176,9 @@ final class DependencyRulesTest {
                   LOG,
                   "javax.tools",
                   "com.sun.management",
+                  "com.sun.net.httpserver",
                   "javax.xml.stream",
+                  "ariadne.disk",
                   "ariadne.command")));
 
   /** Some packages of the lab, with spaces between them, and others by their full names. */
