@@ -22,7 +22,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.build.timestamp.format>yyyy-MM-dd'T'HH:mm:ss.SSSX</maven.build.timestamp.format>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
@@ -192,6 +192,29 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                  <message>Ariadne needs Maven 3.10 or newer, and this is ${maven.version}.</message>
+                </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>${maven.compiler.release}</version>
+                  <message>Maven runs on Java ${java.version}; set JAVA_HOME to a JDK 25 or newer.</message>
+                </requireJavaVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
         <version>3.5.0</version>
       </plugin>
@@ -250,8 +273,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <!-- 3.7.0 needs Maven 3.9, and Debian has 3.8. -->
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <executions>
           <execution><id>default-test</id><phase>${test.phase}</phase></execution>
         </executions>
@@ -280,7 +302,6 @@
         <!-- No test needs the lab's single jar or the client's Javadoc. -->
         <archive.phase>install</archive.phase>
         <classes>classes</classes>
-        <javac.archive>${maven.multiModuleProjectDirectory}/target/javac.jsa</javac.archive>
         <shared.tests>${maven.multiModuleProjectDirectory}/common/testing/src/test/java</shared.tests>
       </properties>
       <dependencies>
@@ -289,17 +310,6 @@
       </dependencies>
       <build>
         <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-toolchains-plugin</artifactId>
-            <version>3.3.0</version>
-            <executions>
-              <execution>
-                <goals><goal>select-jdk-toolchain</goal></goals>
-                <configuration><version>[21,)</version></configuration>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
@@ -313,44 +323,7 @@
                   </compileSourceRoots>
                 </configuration>
               </execution>
-              <execution>
-                <!-- Before any module is built, a forked javac archives its own classes. The
-                     fifty later forks start faster with them, and work without them. -->
-                <id>javac-class-archive</id>
-                <inherited>false</inherited>
-                <phase>compile</phase>
-                <goals><goal>testCompile</goal></goals>
-                <configuration>
-                  <compileSourceRoots><compileSourceRoot>${shared.tests}</compileSourceRoot></compileSourceRoots>
-                  <compilerArgs combine.self="override">
-                    <arg>-J-XX:TieredStopAtLevel=1</arg>
-                    <arg>-J${collector}</arg>
-                    <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
-                    <arg>-J-XX:+AutoCreateSharedArchive</arg>
-                    <arg>-J-XX:SharedArchiveFile=${javac.archive}</arg>
-                    <arg>-J-Xlog:disable</arg>
-                  </compilerArgs>
-                </configuration>
-              </execution>
             </executions>
-            <configuration>
-              <!-- This and the -J options apply only if javac is forked, as when Maven runs on an older JDK. -->
-              <meminitial>256m</meminitial>
-              <maxmem>768m</maxmem>
-              <compilerArgs>
-                <!-- A compiler runs too short to optimise itself: this halves its processor time. -->
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J${collector}</arg>
-                <!-- See short.jvm. -->
-                <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
-                <arg>-J-XX:+UseTransparentHugePages</arg>
-                <arg>-J-XX:-UsePerfData</arg>
-                <arg>-J-XX:MetaspaceSize=256m</arg>
-                <arg>-J-XX:SharedArchiveFile=${javac.archive}</arg>
-                <!-- Neither missing huge pages nor a missing archive deserves a warning. -->
-                <arg>-J-Xlog:disable</arg>
-              </compilerArgs>
-            </configuration>
           </plugin>
         </plugins>
       </build>
@@ -384,7 +357,13 @@
                   <implicit>none</implicit>
                   <outputDirectory>${errorprone.output}/${project.artifactId}</outputDirectory>
                   <fork>true</fork>
-                  <compilerArgs combine.children="append">
+                  <meminitial>256m</meminitial>
+                  <maxmem>768m</maxmem>
+                  <compilerArgs>
+                    <!-- A compiler runs too short to optimise itself: this halves its processor time. -->
+                    <arg>-J-XX:TieredStopAtLevel=1</arg>
+                    <arg>-J${collector}</arg>
+                    <arg>-J-XX:MetaspaceSize=256m</arg>
                     <arg>-Xlint:all,-processing,-serial</arg>
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>

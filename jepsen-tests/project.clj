@@ -32,7 +32,7 @@
           "Warning: Ariadne could not be built. The tests use the jars of an earlier build.")))
     (vec (mapcat jars places))))
 
-(def java-21
+(def java-25
   "JAVA_CMD if the user has set it; the script lein sets it to java."
   (let [chosen (System/getenv "JAVA_CMD")]
     (if (contains? #{nil "java"} chosen)
@@ -45,7 +45,7 @@
   :dependencies [[org.clojure/clojure "1.12.5"]
                  [jepsen "0.3.13"]]
   :resource-paths ~ariadne-jars
-  :java-cmd ~java-21
+  :java-cmd ~java-25
   :main jepsen.ariadne.core
   ;; For machines that can't reach Clojars: Leiningen's own base profile needs it.
   :aliases {"bare" ["with-profile" "-base,-dev"]

@@ -61,7 +61,7 @@ jobs:
       - name: Install what the steps expect of any Linux host
         run: |
           apt-get update -qq
-          apt-get install -y -qq binutils bzip2 ca-certificates curl git iproute2 libc6-dev npm \
+          apt-get install -y -qq binutils bzip2 ca-certificates curl git iproute2 libc6-dev \
             procps python3 xz-utils zstd
       - name: Trust the checkout, which belongs to the runner's user
         # "git clone ." checks another path than the workspace's.
@@ -75,6 +75,12 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
+      - uses: actions/setup-node@v6
+        with:
+          node-version-file: .node-version
       - uses: mamba-org/setup-micromamba@v3
       - env:
           ARGUMENTS: ${{ matrix.arguments }}
@@ -105,7 +111,10 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 21
+          java-version: 25
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - if: runner.os == 'macOS' # Resolving the runner's own name takes half a minute.
         run: sudo scutil --set HostName localhost
       - run: /bin/bash ariadne --version && /bin/bash ariadne help

@@ -17,7 +17,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 21
+          java-version: 25
       - name: Check that the tag names the version
         run: test "$(./ariadne --version)" = "ariadne ${GITHUB_REF_NAME#v}"
       - name: Build and check the archive

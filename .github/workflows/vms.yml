@@ -17,7 +17,10 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 21
+          java-version: 25
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - name: Install the packages that vagrant/README.md lists for Ubuntu
         run: |
           keyring=/usr/share/keyrings/hashicorp.gpg
@@ -25,7 +28,7 @@ jobs:
           echo "deb [signed-by=$keyring] https://apt.releases.hashicorp.com noble main" \
             | sudo tee /etc/apt/sources.list.d/hashicorp.list
           sudo apt-get update -qq
-          sudo apt-get install -y -qq vagrant maven ansible leiningen gnuplot-nox graphviz \
+          sudo apt-get install -y -qq vagrant ansible leiningen gnuplot-nox graphviz \
             libvirt-daemon-system libvirt-dev build-essential qemu-system-x86 qemu-utils \
             mmdebstrap debian-archive-keyring syslinux mtools fdisk
           vagrant plugin install vagrant-libvirt

@@ -15,8 +15,6 @@
 
   <description>Compiles Java to the JavaScript of a page that needs no server.</description>
   <properties>
-    <!-- It runs in the JVM of Maven, which may be older than the one that compiles. -->
-    <maven.compiler.release>17</maven.compiler.release>
     <!-- It has no tests, so the shared test sources need not be compiled. -->
     <maven.test.skip>true</maven.test.skip>
   </properties>

@@ -3,7 +3,7 @@
 FROM debian:13
 # With the database under test, so that no pod has to download it.
 RUN apt-get update && apt-get install -y --no-install-recommends \
-    openjdk-21-jre-headless python3 iproute2 iptables tini redis-server
+    openjdk-25-jre-headless python3 iproute2 iptables tini redis-server
 ADD ariadne.tar.gz /opt/
 RUN ln -s /opt/ariadne-*/ariadne /usr/local/bin/
 COPY part /usr/local/bin/

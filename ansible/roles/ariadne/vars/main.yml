@@ -1,7 +1,7 @@
 ---
 # The Debian packages that a machine needs. vagrant/nspawn installs the same list.
 ariadne_packages:
-  - openjdk-21-jre-headless
+  - openjdk-25-jre-headless
   - python3
   - python3-apt
   - sudo

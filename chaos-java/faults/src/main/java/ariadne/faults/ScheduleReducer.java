@@ -113,7 +113,7 @@ public final class ScheduleReducer {
 
   private static boolean isValid(String lines) {
     try {
-      var unused = FaultSchedule.parse(FaultSchedule.FIRST_LINE + "\n" + lines, ANY_MILLIS);
+      var _ = FaultSchedule.parse(FaultSchedule.FIRST_LINE + "\n" + lines, ANY_MILLIS);
       return true;
     } catch (IllegalArgumentException e) {
       return false; // A scenario has lost its last step.

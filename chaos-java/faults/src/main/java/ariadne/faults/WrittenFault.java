@@ -95,7 +95,7 @@ record WrittenFault(long startMillis, long endMillis, String text, Roles roles, 
   @Override
   public boolean asksWhoLeads() {
     List<String> names = new ArrayList<>();
-    var unused =
+    var _ =
         FaultParser.parse(
             text,
             word -> {

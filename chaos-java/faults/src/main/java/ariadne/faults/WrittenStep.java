@@ -94,7 +94,7 @@ public record WrittenStep(
 
   private static boolean resolves(String action, StepRoles roles, List<String> nodes) {
     try {
-      var unused = fault(action, roles, nodes);
+      var _ = fault(action, roles, nodes);
       return true;
     } catch (IllegalArgumentException e) {
       return false;

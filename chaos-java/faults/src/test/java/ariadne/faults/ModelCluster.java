@@ -92,7 +92,7 @@ final class ModelCluster {
 
   private void send(StepSource source, String from, String to, int bytes, long now) {
     if (showsTraffic && !from.equals(to)) {
-      var unused = source.onData(new DirectedLink(from, to), bytes, now);
+      var _ = source.onData(new DirectedLink(from, to), bytes, now);
     }
   }
 

@@ -147,7 +147,7 @@ record Build(Path home, List<String> modules, BuildProducts products, boolean is
     try {
       maven = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     } catch (IOException e) {
-      System.err.println("ariadne: Maven is needed to build (Debian: apt-get install maven)");
+      System.err.println("ariadne: Maven 3.10 or newer is needed to build; put mvn in the PATH");
       return BAD_INPUT;
     }
     Runtime.getRuntime().addShutdownHook(new Thread(maven::destroy)); // After Ctrl-C.

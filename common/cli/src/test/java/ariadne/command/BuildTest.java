@@ -91,7 +91,7 @@ class BuildTest {
     for (String program : List.of("jdk/bin/java", "jdk/bin/javac")) {
       script(home.resolve(program), "echo \"$@\"");
     }
-    Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"21.0.1\"\n");
+    Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
     create(home.resolve(module + "/target/built"), 1000);
     create(home.resolve(CHECKER), 1000);
     create(home.resolve(jar), 2000);

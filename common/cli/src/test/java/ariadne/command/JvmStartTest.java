@@ -150,7 +150,7 @@ class JvmStartTest {
     Path java = Files.createDirectories(jdk.resolve("bin")).resolve("java");
     Files.writeString(java, "#!/bin/sh\necho \"$@\" | tee -a \"$0.calls\"\n");
     assertThat(java.toFile().setExecutable(true)).isTrue();
-    Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"21.0.1\"\n");
+    Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
   }
 
   private Exit runScript(String script, Map<String, String> environment) throws Exception {

@@ -112,7 +112,7 @@ class SecretsTest {
 
   @Test
   void anErrorRepeatsNeitherATokenNorADecodedPassword() {
-    var unused =
+    var _ =
         Secrets.hide("header", "Authorization: Bearer t0ken") + Secrets.hide("env", "PW=p%40ss");
     assertThat(Secrets.mask("bad t0ken, p@ss")).isEqualTo("bad ***, ***");
   }
@@ -283,7 +283,7 @@ class SecretsTest {
 
   @Test
   void aCommonSecretIsMaskedOnlyWhereItIsNamed() {
-    var unused =
+    var _ =
         Secrets.hideArguments(
             List.of(
                 "--env=PW=1",
@@ -300,7 +300,7 @@ class SecretsTest {
 
   @Test
   void aSecretIsMaskedWhenItIsEncodedOrCutOff() {
-    var unused = Secrets.hide("read", "curl -u 'app:Zq5+Zq5\"Zq5Zq5' {key}");
+    var _ = Secrets.hide("read", "curl -u 'app:Zq5+Zq5\"Zq5Zq5' {key}");
     assertThat(
             Secrets.mask(
                 "Zq5%2BZq5%22Zq5Zq5 Zq5+Zq5\\\"Zq5Zq5 YXBwOlpxNStacTUiWnE1WnE1 Zq5+Zq5..."))
@@ -309,7 +309,7 @@ class SecretsTest {
 
   @Test
   void aLogKeepsItsSizeAndALinkedFileItsContent(@TempDir Path directory) throws IOException {
-    var unused = Secrets.hide("env", "PW=Zq4-ü-Zq4");
+    var _ = Secrets.hide("env", "PW=Zq4-ü-Zq4");
     String filler = "x".repeat((1 << 20) - 4);
     Path original = Files.writeString(directory.resolve("original"), filler + "Zq4-ü-Zq4\n");
     Path logs = Files.createDirectory(directory.resolve("logs"));
@@ -322,7 +322,7 @@ class SecretsTest {
 
   @Test
   void anErrorRepeatsNoPieceOfAPassword() {
-    var unused = Secrets.hide("client", "jdbc:mariadb://a:fr0nt/b4ck@db/x");
+    var _ = Secrets.hide("client", "jdbc:mariadb://a:fr0nt/b4ck@db/x");
     assertThat(Secrets.mask("bad port fr0nt, no setting B4CK"))
         .isEqualTo("bad port ***, no setting ***");
   }

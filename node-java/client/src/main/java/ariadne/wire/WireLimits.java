@@ -152,7 +152,7 @@ public record WireLimits(
   /** Which limit a transaction exceeds; empty when none. */
   public Optional<String> violation(Txn txn) {
     try {
-      var unused = sizeBytes(txn);
+      var _ = sizeBytes(txn);
       return Optional.empty();
     } catch (IllegalArgumentException e) {
       return Optional.of(e.getMessage());

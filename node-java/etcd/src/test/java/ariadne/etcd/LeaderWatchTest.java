@@ -93,7 +93,7 @@ class LeaderWatchTest {
 
   private String read(Metadata metadata) {
     try {
-      var unused =
+      var _ =
           KVGrpc.newBlockingStub(channel)
               .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(metadata))
               .range(RangeRequest.getDefaultInstance());

@@ -143,7 +143,7 @@ final class CommandParser {
         context != ShellContext.LITERAL_TEXT || backticks == 0,
         "a quoted here-document between backticks can't have placeholders; write $(...) instead");
     Matcher found = match(RequestValues.PLACEHOLDER);
-    var unused = found.lookingAt();
+    var _ = found.lookingAt();
     String variable = VARIABLE + placeholders.size();
     placeholders.add(new CommandPlaceholder(found.toMatchResult(), context, variable));
     replace(found.end() - at, context.reference(variable));

@@ -157,7 +157,7 @@ final class HttpCalibration {
   /** Like {@link #keys}. */
   CasAnswers cas(HttpTransport node, Consumer<String> remarks)
       throws NoHttpAnswer, InterruptedException {
-    var unused = keys(node, remarks);
+    var _ = keys(node, remarks);
     if (cas == null) {
       if (!lock.tryLock()) {
         throw new NoHttpAnswer("compare-and-set is not calibrated yet", false);
@@ -180,7 +180,7 @@ final class HttpCalibration {
   /** Like {@link #keys}. It keeps failing if deletes have no effect. */
   DeleteAnswers deletes(HttpTransport node, Consumer<String> remarks)
       throws NoHttpAnswer, InterruptedException {
-    var unused = keys(node, remarks);
+    var _ = keys(node, remarks);
     return deletes.get(
         node,
         () ->
@@ -191,7 +191,7 @@ final class HttpCalibration {
   /** The answers to successful appends. Like {@link #deletes}. */
   AnswerShape appends(HttpTransport node, Consumer<String> remarks)
       throws NoHttpAnswer, InterruptedException {
-    var unused = keys(node, remarks);
+    var _ = keys(node, remarks);
     return appends.get(
         node,
         () -> onAnyNode(node, newKey("append"), (owner, key) -> learnAppends(owner, key, remarks)));
@@ -200,7 +200,7 @@ final class HttpCalibration {
   /** Like {@link #keys}. A local read may answer in another form than an ordinary one. */
   KeyAnswers localReads(HttpTransport node, Consumer<String> remarks)
       throws NoHttpAnswer, InterruptedException {
-    var unused = keys(node, remarks);
+    var _ = keys(node, remarks);
     return localReads.get(node, () -> learnLocalReads(node));
   }
 

@@ -258,7 +258,7 @@ public final class HttpOptions implements ClientKind {
     BadInput.require(certificate == null || ca != null, "--tls-cert needs --tls-ca");
     TlsFiles files = ca == null ? null : new TlsFiles(ca, certificate, key, context.files());
     if (files != null && !ClientSite.VARIABLE.matcher(ca + certificate + key).find()) {
-      var unused = files.load(Map.of()); // Reports a bad file before any node starts.
+      var _ = files.load(Map.of()); // Reports a bad file before any node starts.
     }
     return files;
   }

@@ -34,7 +34,7 @@ record RequestTemplate(String method, String path, String body) implements Reque
               + " --client command");
     }
     try {
-      var unused = URI.create("http://localhost" + PLACEHOLDER.matcher(words[1]).replaceAll("x"));
+      var _ = URI.create("http://localhost" + PLACEHOLDER.matcher(words[1]).replaceAll("x"));
     } catch (IllegalArgumentException e) {
       throw new BadInput(
           "\""

@@ -51,7 +51,7 @@ final class JdbcClients implements ClientFactory {
     this.url = url;
     this.driver = driver;
     this.setup = setup;
-    var unused =
+    var _ =
         Secrets.reveal(
             url.text() + url.password()); // A missing one is reported before anything starts.
   }

@@ -87,7 +87,7 @@ final class JdbcDriver {
     if (directory != null && !Files.exists(directory) && find(load(List.of()), url).isEmpty()) {
       download(directory);
     }
-    var unused = driver(url);
+    var _ = driver(url);
   }
 
   private void download(Path directory) throws IOException, InterruptedException {

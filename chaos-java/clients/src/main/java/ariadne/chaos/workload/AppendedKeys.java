@@ -53,7 +53,7 @@ final class AppendedKeys {
     return TrialOperation.of(
         "add",
         client -> {
-          var unused = client.put(key, Long.toString(elements.incrementAndGet()));
+          var _ = client.put(key, Long.toString(elements.incrementAndGet()));
           return client.append(key, Long.toString(elements.incrementAndGet()));
         });
   }

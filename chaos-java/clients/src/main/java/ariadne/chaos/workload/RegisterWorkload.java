@@ -322,7 +322,7 @@ final class RegisterWorkload implements Workload {
   /** The delete of an absent key may fail. */
   private static Database.Reply writeAndDelete(Database client, String key, String value)
       throws InterruptedException {
-    var unused = client.put(key, value);
+    var _ = client.put(key, value);
     return client.delete(key);
   }
 

@@ -47,7 +47,7 @@ final class StoreClassLoader extends URLClassLoader {
 
   /** The store's copy of Log4j would read the properties that configure the lab's. */
   private static void hideLogSettings() {
-    var unused = LogManager.getContext(false);
+    var _ = LogManager.getContext(false);
     for (String name : List.of("log4j2.configurationFile", "log4j2.configurationFactory")) {
       if (System.getProperty(name, "").startsWith("ariadne")) {
         System.clearProperty(name);

@@ -28,7 +28,8 @@ final class RoundDatabaseTest {
               new Class<?>[] {Database.class},
               (proxy, method, arguments) -> {
                 received.add(List.of(method, arguments == null ? List.of() : List.of(arguments)));
-                return Map.of(Optional.class, Optional.of(proxy), int.class, 0, boolean.class, false)
+                return Map.of(
+                        Optional.class, Optional.of(proxy), int.class, 0, boolean.class, false)
                     .get(method.getReturnType());
               });
 

@@ -62,7 +62,7 @@ public record CrashProgress(long format, CrashScope scope, long millis, CrashRes
     }
     CrashProgress progress = EdnRecords.fromEdn(CrashProgress.class, map);
     CrashScope scope = progress.scope;
-    var unused = scope.contract();
+    var _ = scope.contract();
     if (!scope.name().matches("[^/\\x00]+")
         || scope.parts().isEmpty()
         || scope.missingParts() < 0) {

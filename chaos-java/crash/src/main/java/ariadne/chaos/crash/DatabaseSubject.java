@@ -302,7 +302,7 @@ final class DatabaseSubject implements CrashSubject {
   private void startAgain(Path data, boolean reuse, Scrutiny scrutiny)
       throws SubjectFailure, IOException, InterruptedException {
     try {
-      var unused = startOrRepair(data, reuse, scrutiny);
+      var _ = startOrRepair(data, reuse, scrutiny);
     } catch (SubjectFailure e) {
       throw e.symptom().kind() == SymptomKind.EXITS
           ? new SubjectFailure(

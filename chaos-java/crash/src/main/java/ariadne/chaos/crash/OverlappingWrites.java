@@ -30,7 +30,7 @@ final class OverlappingWrites {
 
   private void send(Database client, int write) {
     inFlight++;
-    var unused =
+    var _ =
         answers.submit(
             () -> {
               Database.Reply reply = requests.send(client, write);

@@ -21,7 +21,7 @@ record CalibrationProgress(ScheduledExecutorService timer) implements AutoClosea
             Thread.ofPlatform().daemon().name("calibration progress").factory());
     long startNanos = requests.nowNanos();
     long period = output.isLive() ? 1 : 10;
-    var unused =
+    var _ =
         timer.scheduleAtFixedRate(
             () -> output.status(line(requests.nowNanos() - startNanos, requests.all())),
             period,

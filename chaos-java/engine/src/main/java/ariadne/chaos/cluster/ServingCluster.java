@@ -92,7 +92,7 @@ public final class ServingCluster {
               node -> client(RequestPurpose.TRIAL, node),
               clock,
               plan.contract().mayLagSeconds());
-      try (var unused = CalibrationProgress.start(output, requests)) {
+      try (var _ = CalibrationProgress.start(output, requests)) {
         workloads = chooseFrom(plan.workloads());
         hasLocalReads = cluster instanceof AnyCluster && cluster.has(OptionalTrials.LOCAL_READ);
         cluster.answers().hiddenFailures().ifPresent(it -> output.warn(FindingText.plain(it)));

@@ -83,7 +83,7 @@ final class MessageNetwork implements AutoCloseable {
     long nanos =
         latency.nanos(random) + TimeUnit.MILLISECONDS.toNanos(delays.getOrDefault(link, 0L));
     if (nanos > 0) {
-      var unused = delivery.schedule(() -> deliver(message, entry), nanos, TimeUnit.NANOSECONDS);
+      var _ = delivery.schedule(() -> deliver(message, entry), nanos, TimeUnit.NANOSECONDS);
     } else {
       deliver(message, entry);
     }

@@ -138,7 +138,7 @@ final class PipedNode {
     PipedProcess started = new PipedProcess(runs.start(() -> family.start(builder)));
     run = started;
     Thread writer = Thread.ofPlatform().daemon().name(name + " in").start(() -> write(started));
-    var unused = started.process.onExit().thenRun(writer::interrupt);
+    var _ = started.process.onExit().thenRun(writer::interrupt);
     Thread.ofPlatform().daemon().name(name + " out").start(() -> read(started));
     return true;
   }

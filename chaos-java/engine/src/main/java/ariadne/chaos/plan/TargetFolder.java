@@ -135,7 +135,7 @@ public record TargetFolder(Path path, Map<String, String> properties, String rol
               .formatted(String.join(", ", target.list(Contract.CLIENTS)), file));
     }
     // Reject bad values now, not in the middle of a test.
-    var unused =
+    var _ =
         List.of(
             target.maintenance(),
             target.declaredProgram(""),
@@ -363,7 +363,7 @@ public record TargetFolder(Path path, Map<String, String> properties, String rol
               + name
               + " needs --target DIR, with the executable file DIR/faults/"
               + name);
-      var unused = new FaultFolder(path).program(name);
+      var _ = new FaultFolder(path).program(name);
     }
   }
 

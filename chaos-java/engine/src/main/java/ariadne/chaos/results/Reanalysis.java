@@ -74,7 +74,7 @@ public record Reanalysis(
         journal.has(StoredPlan.class) && !nodes.isEmpty(),
         directory.resolve(file) + " can't be read: it names no test or no nodes");
     StoredPlan options = journal.last(StoredPlan.class).orElseThrow();
-    var unused = Secrets.hideArguments(options.targetOptions()); // Older logs may have them.
+    var _ = Secrets.hideArguments(options.targetOptions()); // Older logs may have them.
     TestSpec plan;
     Workload workload;
     try {

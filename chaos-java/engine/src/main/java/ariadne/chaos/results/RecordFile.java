@@ -60,7 +60,7 @@ final class RecordFile {
       reader.addRecord(checked(EdnMap.read(file)));
       file = directory.resolve(PROBES);
       List<String> lines = TextFile.read(file, "probes").strip().lines().toList();
-      var unused = checked(EdnMap.of(lines.isEmpty() ? null : Edn.parse(lines.getFirst())));
+      var _ = checked(EdnMap.of(lines.isEmpty() ? null : Edn.parse(lines.getFirst())));
       lines.stream().skip(1).forEach(it -> reader.add(RecordedRequest.class, Edn.parse(it)));
     } catch (EdnException | IllegalArgumentException e) {
       throw new BadInput(file + " can't be read: " + e.getMessage());

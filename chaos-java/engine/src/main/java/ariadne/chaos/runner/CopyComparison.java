@@ -73,7 +73,7 @@ final class CopyComparison implements AutoCloseable {
 
   /** Compares the copy behind the client with this index. */
   CopyDifference run(int index) throws InterruptedException {
-    var unused = retry(this::writeMarker); // Without the marker, no node can diverge.
+    var _ = retry(this::writeMarker); // Without the marker, no node can diverge.
     return compare(client(index).localView().orElseThrow());
   }
 

@@ -87,7 +87,7 @@ final class KeyRecovery {
       }
     }
     update(updates.get());
-    var unused = hasRecovered();
+    var _ = hasRecovered();
   }
 
   private boolean hasRecovered() throws InterruptedException {

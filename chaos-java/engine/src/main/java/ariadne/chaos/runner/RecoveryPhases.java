@@ -31,7 +31,7 @@ record RecoveryPhases(
       round.output().status("waiting until each node has recovered");
       operator.recoverFromOutage();
     }
-    var unused = supervisor.awaitRecovery(watch(List.of()));
+    var _ = supervisor.awaitRecovery(watch(List.of()));
   }
 
   /** Returns whether a node is worth reading, because it responded to its last probes. */

@@ -212,7 +212,7 @@ final class TestRunner {
     try {
       journal.addAll(cluster.awaitSameState());
     } finally {
-      var unused = round.checkAlarm();
+      var _ = round.checkAlarm();
     }
   }
 

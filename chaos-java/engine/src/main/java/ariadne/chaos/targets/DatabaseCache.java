@@ -71,7 +71,7 @@ public final class DatabaseCache {
     synchronized (DatabaseCache.class) { // The lock is between processes.
       try (FileChannel channel =
           FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-        var unused = channel.lock();
+        var _ = channel.lock();
         return run(program);
       } catch (AccessDeniedException e) {
         return run(program); // The cache belongs to somebody else, who has filled it.

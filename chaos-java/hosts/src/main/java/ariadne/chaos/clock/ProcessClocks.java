@@ -47,7 +47,7 @@ public final class ProcessClocks implements AutoCloseable {
     Process program = new ProcessBuilder("sh", "-c", "echo; read line").start();
     try {
       // A process may have no vDSO yet when its start returns, but it has one once it prints.
-      var unused = program.getInputStream().read();
+      var _ = program.getInputStream().read();
       PatchedProcess.of(program.pid(), tools, WallClock.TRUE).orElseThrow().close();
     } finally {
       program.destroyForcibly();

@@ -37,7 +37,7 @@ public interface NemesisClock {
       @Override
       public void waitUntil(long nanos) {
         try {
-          var unused = woken.await(nanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+          var _ = woken.await(nanos - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
           Thread.currentThread().interrupt();
           wake();

@@ -62,7 +62,7 @@ public final class BridgePorts implements AutoCloseable {
   public void killSilently(String node, Runnable stop, Runnable kill) {
     try {
       stop.run();
-      var unused = run(node, DESTROY_SOCKETS); // The leftovers show whether it worked.
+      var _ = run(node, DESTROY_SOCKETS); // The leftovers show whether it worked.
     } finally {
       kill.run();
     }

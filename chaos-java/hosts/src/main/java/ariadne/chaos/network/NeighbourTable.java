@@ -64,7 +64,7 @@ final class NeighbourTable implements AutoCloseable {
 
   private void replace(String address, String macAddress) {
     if (resolved.isEmpty()) {
-      var unused = hasResolved(address); // The new entry hides the kernel's.
+      var _ = hasResolved(address); // The new entry hides the kernel's.
     }
     ip.execute("neigh replace " + address + " lladdr " + macAddress + " dev eth0 nud permanent");
   }

@@ -194,7 +194,7 @@ final class PacketRelay implements AutoCloseable {
 
   private synchronized void runAfter(long nanos, Runnable work) {
     if (!closed) {
-      var unused = timer.schedule(() -> runLocked(work), nanos, TimeUnit.NANOSECONDS);
+      var _ = timer.schedule(() -> runLocked(work), nanos, TimeUnit.NANOSECONDS);
     }
   }
 

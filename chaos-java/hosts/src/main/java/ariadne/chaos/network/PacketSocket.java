@@ -1,18 +1,20 @@
 package ariadne.chaos.network;
 
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
 import ariadne.chaos.lab.LabException;
 import java.io.IOException;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
-import java.lang.reflect.Array;
-import java.nio.Buffer;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.Optional;
 
 /**
  * A packet(7) socket for the frames of one interface, on 64-bit Linux. One thread may receive while
- * another sends. It calls the C library by reflection, because {@code java.lang.foreign} is a
- * preview in Java 21.
+ * another sends.
  */
 final class PacketSocket implements AutoCloseable {
   /** Each frame follows a virtio_net_hdr, which preserves checksum and segmentation offloads. */
@@ -38,35 +40,26 @@ final class PacketSocket implements AutoCloseable {
   private static final byte[] ETH_P_ALL = {0, 3};
   private static final int SOCKADDR_LL_BYTES = 20;
 
-  private static final int MAX_ARGUMENTS = 5;
+  /**
+   * Five integer arguments are passed in registers, so a function may use fewer. Each further
+   * signature would take as long to link as the first.
+   */
+  private static final FunctionDescriptor SIGNATURE =
+      FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG);
 
   private final ByteBuffer in = ByteBuffer.allocateDirect(MAX_FRAME_BYTES);
   private final ByteBuffer out =
       ByteBuffer.allocateDirect(MAX_FRAME_BYTES).order(ByteOrder.nativeOrder());
-  private final long inAddress;
-  private final long outAddress;
-  private final MethodHandle recv;
-  private final MethodHandle send;
-  private final MethodHandle close;
-  private final MethodHandle setsockopt;
-  private final MethodHandle getsockopt;
-  private final int descriptor;
+  private final long inAddress = MemorySegment.ofBuffer(in).address();
+  private final long outAddress = MemorySegment.ofBuffer(out).address();
+  private final MethodHandle recv = function("recv");
+  private final MethodHandle send = function("send");
+  private final MethodHandle close = function("close");
+  private final MethodHandle setsockopt = function("setsockopt");
+  private final MethodHandle getsockopt = function("getsockopt");
+  private final int descriptor = call(function("socket"), AF_PACKET, SOCK_RAW, 0, 0, 0);
 
   PacketSocket(int interfaceIndex) throws IOException {
-    MethodHandle bind;
-    try {
-      inAddress = address(in);
-      outAddress = address(out);
-      recv = function("recv");
-      send = function("send");
-      close = function("close");
-      setsockopt = function("setsockopt");
-      getsockopt = function("getsockopt");
-      bind = function("bind");
-      descriptor = call(function("socket"), AF_PACKET, SOCK_RAW, 0, 0, 0);
-    } catch (ReflectiveOperationException e) {
-      throw new IOException("this JVM cannot call the C library", e);
-    }
     require(descriptor, "socket");
     setOption(SOL_PACKET, PACKET_VNET_HDR, out.clear().putInt(1));
     setOption(SOL_SOCKET, SO_RCVBUF, out.clear().putInt(RECEIVE_BUFFER_BYTES));
@@ -74,7 +67,7 @@ final class PacketSocket implements AutoCloseable {
     call(setsockopt, descriptor, SOL_SOCKET, SO_RCVBUFFORCE, outAddress, Integer.BYTES);
     setOption(SOL_SOCKET, SO_RCVTIMEO, out.clear().putLong(0).putLong(RECEIVE_TIMEOUT_MICROS));
     out.clear().putShort((short) AF_PACKET).put(ETH_P_ALL).putInt(interfaceIndex).putLong(0);
-    require(call(bind, descriptor, outAddress, SOCKADDR_LL_BYTES, 0, 0), "bind");
+    require(call(function("bind"), descriptor, outAddress, SOCKADDR_LL_BYTES, 0, 0), "bind");
   }
 
   private void setOption(int level, int option, ByteBuffer value) throws IOException {
@@ -127,37 +120,8 @@ final class PacketSocket implements AutoCloseable {
     }
   }
 
-  /**
-   * Links a function with five integer arguments. They are passed in registers, so it may use
-   * fewer. Each further signature would take as long to link as the first.
-   */
-  private static MethodHandle function(String name) throws ReflectiveOperationException {
-    Class<?> layout = foreign("MemoryLayout");
-    Object arguments = Array.newInstance(layout, MAX_ARGUMENTS);
-    for (int i = 0; i < MAX_ARGUMENTS; i++) {
-      Array.set(arguments, i, foreign("ValueLayout").getField("JAVA_LONG").get(null));
-    }
-    Object result = foreign("ValueLayout").getField("JAVA_INT").get(null);
-    Class<?> signatures = foreign("FunctionDescriptor");
-    Object signature =
-        signatures.getMethod("of", layout, layout.arrayType()).invoke(null, result, arguments);
-    Object linker = foreign("Linker").getMethod("nativeLinker").invoke(null);
-    Object library = foreign("Linker").getMethod("defaultLookup").invoke(linker);
-    Object symbol = foreign("SymbolLookup").getMethod("find", String.class).invoke(library, name);
-    Object options = Array.newInstance(foreign("Linker$Option"), 0);
-    return (MethodHandle)
-        foreign("Linker")
-            .getMethod("downcallHandle", foreign("MemorySegment"), signatures, options.getClass())
-            .invoke(linker, ((Optional<?>) symbol).orElseThrow(), signature, options);
-  }
-
-  private static long address(ByteBuffer buffer) throws ReflectiveOperationException {
-    Class<?> segments = foreign("MemorySegment");
-    Object segment = segments.getMethod("ofBuffer", Buffer.class).invoke(null, buffer);
-    return (long) segments.getMethod("address").invoke(segment);
-  }
-
-  private static Class<?> foreign(String name) throws ClassNotFoundException {
-    return Class.forName("java.lang.foreign." + name);
+  private static MethodHandle function(String name) {
+    Linker linker = Linker.nativeLinker();
+    return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), SIGNATURE);
   }
 }

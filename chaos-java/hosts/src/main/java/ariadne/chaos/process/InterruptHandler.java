@@ -56,12 +56,12 @@ public final class InterruptHandler {
 
   /** SIGTERM runs {@code action}, and no longer ends this process. A pod gets it before its end. */
   public static void onTermination(Runnable action) {
-    var unused = Signals.register("TERM", action);
+    var _ = Signals.register("TERM", action);
   }
 
   /** Each SIGINT runs {@code action}. */
   public static void onEach(Runnable action) {
     // Null if the JVM supports no signal handlers; then SIGINT still ends it.
-    var unused = Signals.register("INT", action);
+    var _ = Signals.register("INT", action);
   }
 }

@@ -86,7 +86,7 @@ public final class ProcessFamily {
       throw new LabException(name + " cannot be started: " + e.getMessage(), e);
     }
     watchdog.watch(first.pid());
-    var unused = first.onExit().thenAccept(ended -> watchdog.unwatch(ended.pid()));
+    var _ = first.onExit().thenAccept(ended -> watchdog.unwatch(ended.pid()));
     return first;
   }
 

@@ -69,7 +69,7 @@ public final class RunLog {
     ending = RunEnd.EXITED;
     Process started = starter.get();
     current = started;
-    var unused = started.onExit().thenRun(this::recordEnd); // At once, if it has already exited.
+    var _ = started.onExit().thenRun(this::recordEnd); // At once, if it has already exited.
     return started;
   }
 

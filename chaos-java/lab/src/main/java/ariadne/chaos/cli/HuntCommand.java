@@ -390,7 +390,7 @@ public final class HuntCommand implements Subcommand {
             .collect(Collectors.joining(","));
     TestSpec plan = options.defaultNemesis(checked).resolve().with(it -> it.nemeses = all);
     try {
-      var unused = plan.choices();
+      var _ = plan.choices();
     } catch (IllegalArgumentException e) {
       throw new BadInput("target.properties: hunt-faults: " + e.getMessage());
     }

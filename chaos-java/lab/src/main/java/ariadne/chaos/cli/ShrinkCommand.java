@@ -220,7 +220,7 @@ public final class ShrinkCommand implements Subcommand {
       System.out.printf("%4d  %3d s  %s ", number, seconds, faults);
       System.out.flush();
       dots = Executors.newSingleThreadScheduledExecutor();
-      var unused =
+      var _ =
           dots.scheduleAtFixedRate(
               () -> System.out.print("."), DOT_SECONDS, DOT_SECONDS, TimeUnit.SECONDS);
     }

@@ -40,7 +40,7 @@ final class ClusterCount {
     this.count = isFixed ? wanted : memory.get().fitting(processors, CLUSTER_BYTES);
     this.most = isFixed ? wanted : 8 * processors;
     this.load = load;
-    var unused = load.getAsDouble(); // It measures from here on.
+    var _ = load.getAsDouble(); // It measures from here on.
   }
 
   /**

@@ -77,7 +77,7 @@ final class HuntJournal {
       return;
     }
     try {
-      var unused = Edn.parse(last);
+      var _ = Edn.parse(last);
       Files.writeString(file, "\n", StandardOpenOption.APPEND);
     } catch (EdnException torn) {
       try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {

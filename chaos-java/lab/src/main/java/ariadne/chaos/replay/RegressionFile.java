@@ -114,7 +114,7 @@ public record RegressionFile(
     RegressionFile file =
         new RegressionFile(
             comments, directory, options, finding, FailureRate.UNMEASURED, faults.toString());
-    var unused = file.schedule();
+    var _ = file.schedule();
     return rate.isEmpty() ? file : file.withRate(rate);
   }
 
