@@ -89,6 +89,16 @@ class JvmStartTest {
     }
   }
 
+  /** With both options, a JVM would exit with 1, which means "invalid". */
+  @ParameterizedTest
+  @CsvSource({"-Xshare:off, false", "-XX:SharedArchiveFile=own, false", "-Da=b, true"})
+  void theEnvironmentMayChooseTheClassArchive(String option, boolean isUsed) throws Exception {
+    useJavaThatPrintsItsArguments();
+    Files.writeString(home.resolve("lab.jsa"), "classes");
+    Exit exit = runScript("ariadne", Map.of("JAVA_TOOL_OPTIONS", option));
+    assertThat(exit.output().contains("-XX:AOTCache=")).as(exit.output()).isEqualTo(isUsed);
+  }
+
   @Test
   void aMissingMainClassIsAFailure() throws Exception {
     Files.delete(home.resolve("lib/ariadne-cli-1.jar"));
