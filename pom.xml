@@ -27,12 +27,11 @@
     <maven.build.timestamp.format>yyyy-MM-dd'T'HH:mm:ss.SSSX</maven.build.timestamp.format>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
     <log4j.version>2.26.1</log4j.version>
-    <commonmark.version>0.29.0</commonmark.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <jmh.version>1.37</jmh.version>
     <!-- The bench's peers are made for 4.1; etcd's front end has 4.2. -->
-    <netty.version>4.1.141.Final</netty.version>
-    <!-- Of the line that gRPC's classes are made for; 4.x is another. -->
-    <protobuf.version>3.25.9</protobuf.version>
+    <netty.version>4.1.142.Final</netty.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
     <teavm.version>0.16.0</teavm.version>
     <test.heap>768m</test.heap>
@@ -86,17 +85,17 @@
 
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version></dependency>
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>2.23.1</version></dependency>
-      <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId><version>4.7.0</version></dependency>
+      <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId><version>4.7.1</version></dependency>
       <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-api</artifactId><version>${log4j.version}</version></dependency>
       <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-core</artifactId><version>${log4j.version}</version></dependency>
-      <dependency><groupId>com.github.mwiede</groupId><artifactId>jsch</artifactId><version>2.28.8</version></dependency>
+      <dependency><groupId>com.github.mwiede</groupId><artifactId>jsch</artifactId><version>2.28.10</version></dependency>
       <!-- Compiles Java to JavaScript. Nothing of it runs with the product. -->
       <dependency><groupId>org.teavm</groupId><artifactId>teavm-tooling</artifactId><version>${teavm.version}</version></dependency>
       <dependency><groupId>org.teavm</groupId><artifactId>teavm-classlib</artifactId><version>${teavm.version}</version></dependency>
       <dependency>
         <groupId>org.webjars.npm</groupId>
         <artifactId>d3</artifactId>
-        <version>7.9.0</version>
+        <version>7.9.2</version>
         <!-- Its one file has all of them in it. They name ranges, so Maven asks for each version. -->
         <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
       </dependency>
@@ -109,7 +108,7 @@
       <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.10.0</version></dependency>
       <!-- What ZooKeeper's server needs and takes for granted. -->
       <dependency><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>4.2.40</version></dependency>
-      <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.12</version></dependency>
+      <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.13</version></dependency>
       <dependency><groupId>com.alipay.sofa</groupId><artifactId>jraft-core</artifactId><version>1.4.1</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-client</artifactId><version>${ratis.version}</version></dependency>
@@ -117,18 +116,17 @@
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>io.aeron</groupId><artifactId>aeron-cluster</artifactId><version>1.51.0</version></dependency>
       <!-- Newer than Aeron asks for: its own reaches into what Java 25 changed. -->
-      <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>2.6.1</version></dependency>
+      <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>2.7.2</version></dependency>
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>${protobuf.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>2.0.20</version></dependency>
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>3.27.7</version></dependency>
       <!-- Armeria and AssertJ want another one each, and a node has the same with tests and without. -->
-      <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><version>1.18.17</version></dependency>
+      <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><version>1.18.18</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>1.5.1</version></dependency>
       <!-- ArchUnit logs by it, and warns when nobody listens. -->
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><version>2.0.20</version></dependency>
-      <!-- 2.0.0 would reformat every tenth file. -->
-      <dependency><groupId>com.google.googlejavaformat</groupId><artifactId>google-java-format</artifactId><version>1.37.0</version></dependency>
+      <dependency><groupId>com.google.googlejavaformat</groupId><artifactId>google-java-format</artifactId><version>2.0.0</version></dependency>
       <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><version>0.30.0</version></dependency>
       <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>${commonmark.version}</version></dependency>
       <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId><version>${commonmark.version}</version></dependency>
@@ -244,7 +242,7 @@
           <dependency>
             <groupId>org.codehaus.plexus</groupId>
             <artifactId>plexus-archiver</artifactId>
-            <version>4.16.1</version>
+            <version>4.17.0</version>
             <!-- For other formats than that of jars: 8 MB. -->
             <exclusions>
               <exclusion><groupId>com.github.luben</groupId><artifactId>*</artifactId></exclusion>
@@ -384,7 +382,7 @@
                     <path>
                       <groupId>com.google.errorprone</groupId>
                       <artifactId>error_prone_core</artifactId>
-                      <version>2.53.0</version>
+                      <version>2.54.0</version>
                     </path>
                   </annotationProcessorPaths>
                 </configuration>
@@ -398,7 +396,7 @@
       <!-- Writes PIT's class path for .ci/pit, which runs it on the classes that are already built. -->
       <id>pit</id>
       <dependencies>
-        <dependency><groupId>org.pitest</groupId><artifactId>pitest-command-line</artifactId><version>1.30.2</version><scope>test</scope></dependency>
+        <dependency><groupId>org.pitest</groupId><artifactId>pitest-command-line</artifactId><version>1.31.0</version><scope>test</scope></dependency>
         <dependency><groupId>org.pitest</groupId><artifactId>pitest-junit5-plugin</artifactId><version>1.2.3</version><scope>test</scope></dependency>
         <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
       </dependencies>

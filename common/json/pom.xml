@@ -16,6 +16,6 @@
   <description>Reads and writes JSON as maps and lists.</description>
   <dependencies>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.jr</groupId><artifactId>jackson-jr-objects</artifactId><version>2.23.0</version></dependency>
+    <dependency><groupId>com.fasterxml.jackson.jr</groupId><artifactId>jackson-jr-objects</artifactId><version>2.23.1</version></dependency>
   </dependencies>
 </project>

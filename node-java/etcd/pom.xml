@@ -14,8 +14,8 @@
 
   <description>etcd's v3 API in front of a node. The node itself runs without it.</description>
   <properties>
-    <armeria.version>1.36.0</armeria.version>
-    <!-- Armeria brings 1.78.0, and runs with newer ones. -->
+    <armeria.version>1.43.1</armeria.version>
+    <!-- Armeria may bring an older one, and runs with newer ones. -->
     <grpc.version>1.86.0</grpc.version>
     <!-- The version of jackson-core in the root POM. -->
     <jackson.version>2.23.1</jackson.version>
@@ -28,7 +28,7 @@
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
       <!-- jetcd needs more parts of gRPC, and they must be of one version. -->
       <dependency><groupId>io.grpc</groupId><artifactId>grpc-bom</artifactId><version>${grpc.version}</version><type>pom</type><scope>import</scope></dependency>
-      <!-- Armeria brings versions of these two with known vulnerabilities. -->
+      <!-- Armeria brings older versions of these two. -->
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-bom</artifactId><version>${micrometer.version}</version><type>pom</type><scope>import</scope></dependency>
     </dependencies>
@@ -57,6 +57,7 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-inprocess</artifactId><version>${grpc.version}</version></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId><version>${grpc.version}</version></dependency>
+    <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.15.0</version></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>2.7</version></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java-util</artifactId><version>${protobuf.version}</version></dependency>
@@ -66,24 +67,23 @@
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
-        <!-- The last one for Maven 3.8, which Debian has. -->
-        <version>3.10.3</version>
+        <version>5.1.14</version>
         <executions>
           <execution>
             <goals><goal>generate</goal></goals>
             <configuration>
-              <protocVersion>${protobuf.version}</protocVersion>
+              <protoc>${protobuf.version}</protoc>
               <sourceDirectories>
                 <sourceDirectory>${project.basedir}/src/main/proto</sourceDirectory>
               </sourceDirectories>
-              <binaryMavenPlugins>
-                <binaryMavenPlugin>
+              <plugins>
+                <plugin kind="binary-maven">
                   <groupId>io.grpc</groupId>
                   <artifactId>protoc-gen-grpc-java</artifactId>
                   <version>${grpc.version}</version>
                   <options>@generated=omit</options>
-                </binaryMavenPlugin>
-              </binaryMavenPlugins>
+                </plugin>
+              </plugins>
             </configuration>
           </execution>
         </executions>
