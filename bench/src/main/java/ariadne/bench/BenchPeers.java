@@ -66,10 +66,9 @@ record BenchPeers(Peer ours, List<Peer> others, List<Peer> onlyNamed) {
                 + String.join(", ", known.stream().map(Peer::name).toList()));
       }
       peer.whyUnavailable()
-          .ifPresent(
-              why -> {
-                throw new BadInput("--peers " + name + ": " + why);
-              });
+          .ifPresent(why -> {
+            throw new BadInput("--peers " + name + ": " + why);
+          });
       if (!chosen.contains(peer)) {
         chosen.add(peer);
       }

@@ -22,21 +22,19 @@ final class Medians {
     Map<String, List<BenchSample>> trials = new LinkedHashMap<>();
     samples.stream()
         .filter(sample -> sample.warmUpOpsPerSecond() > 0)
-        .forEach(
-            sample ->
-                trials
-                    .computeIfAbsent(
-                        sample.peer() + " " + sample.op() + " " + sample.load(),
-                        it -> new ArrayList<>())
-                    .add(sample));
+        .forEach(sample ->
+            trials
+                .computeIfAbsent(
+                    sample.peer() + " " + sample.op() + " " + sample.load(),
+                    it -> new ArrayList<>())
+                .add(sample));
     List<String> rising = new ArrayList<>();
-    trials.forEach(
-        (trial, rounds) -> {
-          double rise = median(rounds, it -> it.opsPerSecond() / it.warmUpOpsPerSecond());
-          if (rise > MAX_RISE) {
-            rising.add(trial + " (+" + Math.round(100 * (rise - 1)) + " %)");
-          }
-        });
+    trials.forEach((trial, rounds) -> {
+      double rise = median(rounds, it -> it.opsPerSecond() / it.warmUpOpsPerSecond());
+      if (rise > MAX_RISE) {
+        rising.add(trial + " (+" + Math.round(100 * (rise - 1)) + " %)");
+      }
+    });
     return rising.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -57,15 +55,14 @@ final class Medians {
           .add(sample);
     }
     List<ResultRow> rows = new ArrayList<>();
-    kinds.forEach(
-        (kind, peers) -> {
-          List<BenchSample> mine = peers.remove(ours);
-          ResultRow reference = mine == null ? null : row(kind, ours, mine);
-          if (reference != null) {
-            rows.add(reference.withRatioTo(reference));
-          }
-          peers.forEach((peer, theirs) -> rows.add(row(kind, peer, theirs).withRatioTo(reference)));
-        });
+    kinds.forEach((kind, peers) -> {
+      List<BenchSample> mine = peers.remove(ours);
+      ResultRow reference = mine == null ? null : row(kind, ours, mine);
+      if (reference != null) {
+        rows.add(reference.withRatioTo(reference));
+      }
+      peers.forEach((peer, theirs) -> rows.add(row(kind, peer, theirs).withRatioTo(reference)));
+    });
     return List.copyOf(rows);
   }
 

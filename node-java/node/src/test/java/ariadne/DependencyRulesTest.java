@@ -148,21 +148,19 @@ class DependencyRulesTest {
   Stream<DynamicTest> eachPackageUsesOnlyWhatItMay() {
     return new TreeMap<>(MAY_IMPORT)
         .entrySet().stream()
-            .map(
-                entry ->
-                    DynamicTest.dynamicTest(
-                        entry.getKey(), () -> check(entry.getKey(), entry.getValue())));
+            .map(entry ->
+                DynamicTest.dynamicTest(
+                    entry.getKey(), () -> check(entry.getKey(), entry.getValue())));
   }
 
   @TestFactory
   Stream<DynamicTest> noRoomNeedsOneAboveIt() {
     return ROOMS.stream()
-        .map(
-            room -> {
-              List<String> mayImport = new ArrayList<>(FOR_ALL_ROOMS);
-              mayImport.addAll(ROOMS.subList(0, ROOMS.indexOf(room)));
-              return DynamicTest.dynamicTest(room, () -> check(room, mayImport));
-            });
+        .map(room -> {
+          List<String> mayImport = new ArrayList<>(FOR_ALL_ROOMS);
+          mayImport.addAll(ROOMS.subList(0, ROOMS.indexOf(room)));
+          return DynamicTest.dynamicTest(room, () -> check(room, mayImport));
+        });
   }
 
   private static void check(String home, List<String> mayImport) {
@@ -251,18 +249,14 @@ class DependencyRulesTest {
       if (type.getPackageName().equals("ariadne.paxos")
           || type.getPackageName().equals("ariadne.kv")) {
         type.getDirectDependenciesFromSelf()
-            .forEach(
-                dependency ->
-                    assertThat(outside)
-                        .as(dependency.getDescription())
-                        .doesNotContain(dependency.getTargetClass().getName()));
+            .forEach(dependency ->
+                assertThat(outside)
+                    .as(dependency.getDescription())
+                    .doesNotContain(dependency.getTargetClass().getName()));
         type.getAccessesFromSelf().stream()
             .filter(access -> access.getTargetOwner().isEquivalentTo(System.class))
-            .forEach(
-                access ->
-                    assertThat(access.getName())
-                        .as(access.getDescription())
-                        .isEqualTo("arraycopy"));
+            .forEach(access ->
+                assertThat(access.getName()).as(access.getDescription()).isEqualTo("arraycopy"));
       }
     }
   }
@@ -273,12 +267,10 @@ class DependencyRulesTest {
     for (JavaClass type : CLASSES) {
       if (ROOMS.contains(type.getPackageName()) && !type.getSimpleName().equals("NodeClock")) {
         type.getMethodCallsFromSelf()
-            .forEach(
-                call ->
-                    assertThat(call.getTargetOwner().getName() + "." + call.getName())
-                        .as(call.getDescription())
-                        .isNotIn(
-                            "java.lang.System.nanoTime", "java.lang.System.currentTimeMillis"));
+            .forEach(call ->
+                assertThat(call.getTargetOwner().getName() + "." + call.getName())
+                    .as(call.getDescription())
+                    .isNotIn("java.lang.System.nanoTime", "java.lang.System.currentTimeMillis"));
       }
     }
   }

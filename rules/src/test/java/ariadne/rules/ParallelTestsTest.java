@@ -94,11 +94,10 @@ class ParallelTestsTest {
   }
 
   private static void addMatches(Pattern use, Map<String, String> classes, Set<String> found) {
-    classes.forEach(
-        (name, text) -> {
-          if (use.matcher(text).find() && !ISOLATED.matcher(text).find() && found.add(name)) {
-            addMatches(Pattern.compile("\\b" + name + "\\b"), classes, found);
-          }
-        });
+    classes.forEach((name, text) -> {
+      if (use.matcher(text).find() && !ISOLATED.matcher(text).find() && found.add(name)) {
+        addMatches(Pattern.compile("\\b" + name + "\\b"), classes, found);
+      }
+    });
   }
 }

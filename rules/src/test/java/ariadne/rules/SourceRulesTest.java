@@ -135,18 +135,17 @@ class SourceRulesTest {
   void noTwoClassesHaveOneName() {
     Map<String, String> known = new TreeMap<>();
     List<String> offenders = new ArrayList<>();
-    declarations(
-        (unit, declaration) -> {
-          String file = name(unit);
-          if (declaration instanceof ClassTree type
-              && file.contains("src/main/")
-              && !type.getSimpleName().isEmpty()) {
-            String other = known.put(type.getSimpleName().toString(), file);
-            if (other != null) {
-              offenders.add(type.getSimpleName() + ": " + other + " and " + file);
-            }
-          }
-        });
+    declarations((unit, declaration) -> {
+      String file = name(unit);
+      if (declaration instanceof ClassTree type
+          && file.contains("src/main/")
+          && !type.getSimpleName().isEmpty()) {
+        String other = known.put(type.getSimpleName().toString(), file);
+        if (other != null) {
+          offenders.add(type.getSimpleName() + ": " + other + " and " + file);
+        }
+      }
+    });
     assertThat(known).hasSizeGreaterThan(100);
     assertThat(offenders).isEmpty();
   }
@@ -172,18 +171,17 @@ class SourceRulesTest {
   @Test
   void methodsAreUnderSixtyLines() {
     List<String> offenders = new ArrayList<>();
-    declarations(
-        (unit, declaration) -> {
-          if (declaration instanceof MethodTree method) {
-            SourcePositions positions = Trees.instance(compiler).getSourcePositions();
-            LineMap lines = unit.getLineMap();
-            long first = lines.getLineNumber(positions.getStartPosition(unit, method));
-            long length = lines.getLineNumber(positions.getEndPosition(unit, method)) - first + 1;
-            if (length >= METHOD_BELOW) {
-              offenders.add(name(unit) + ":" + first + ": " + length + " lines");
-            }
-          }
-        });
+    declarations((unit, declaration) -> {
+      if (declaration instanceof MethodTree method) {
+        SourcePositions positions = Trees.instance(compiler).getSourcePositions();
+        LineMap lines = unit.getLineMap();
+        long first = lines.getLineNumber(positions.getStartPosition(unit, method));
+        long length = lines.getLineNumber(positions.getEndPosition(unit, method)) - first + 1;
+        if (length >= METHOD_BELOW) {
+          offenders.add(name(unit) + ":" + first + ": " + length + " lines");
+        }
+      }
+    });
     assertThat(offenders).isEmpty();
   }
 

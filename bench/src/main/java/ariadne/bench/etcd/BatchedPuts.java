@@ -56,15 +56,13 @@ final class BatchedPuts implements PeerOperation {
     kv.txn()
         .Then(batch.puts.toArray(Op[]::new))
         .commit()
-        .whenComplete(
-            (done, failure) ->
-                batch.callbacks.forEach(
-                    callback -> {
-                      if (failure == null) {
-                        callback.ok(null);
-                      } else {
-                        callback.failed(failure.toString());
-                      }
-                    }));
+        .whenComplete((done, failure) ->
+            batch.callbacks.forEach(callback -> {
+              if (failure == null) {
+                callback.ok(null);
+              } else {
+                callback.failed(failure.toString());
+              }
+            }));
   }
 }

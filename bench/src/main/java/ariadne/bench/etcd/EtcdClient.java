@@ -108,14 +108,13 @@ record EtcdClient(Client client, KV kv) implements PeerClient {
       CompletableFuture<T> future, Function<T, byte[]> value, ResultCallback callback) {
     future
         .thenApply(value)
-        .whenComplete(
-            (done, failure) -> {
-              if (failure == null) {
-                callback.ok(done);
-              } else {
-                callback.failed(failure.toString());
-              }
-            });
+        .whenComplete((done, failure) -> {
+          if (failure == null) {
+            callback.ok(done);
+          } else {
+            callback.failed(failure.toString());
+          }
+        });
   }
 
   @Override

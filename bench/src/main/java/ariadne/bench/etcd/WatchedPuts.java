@@ -79,16 +79,15 @@ final class WatchedPuts implements PeerOperation {
   @Override
   public void start(byte[] key, byte[] value, ResultCallback callback) {
     kv.put(KEY, ByteSequence.from(value))
-        .whenComplete(
-            (done, failure) -> {
-              if (failure != null) {
-                callback.failed(failure.toString());
-              } else {
-                long revision = done.getHeader().getRevision();
-                pending(revision).callback = callback;
-                deliver(revision);
-              }
-            });
+        .whenComplete((done, failure) -> {
+          if (failure != null) {
+            callback.failed(failure.toString());
+          } else {
+            long revision = done.getHeader().getRevision();
+            pending(revision).callback = callback;
+            deliver(revision);
+          }
+        });
   }
 
   @Override

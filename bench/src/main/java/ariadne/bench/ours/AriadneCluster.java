@@ -114,16 +114,15 @@ record AriadneCluster(PeerProcesses processes, List<Integer> ports) implements P
         CompletableFuture<Outcome<T>> future,
         ResultCallback callback,
         Function<T, byte[]> value) {
-      future.thenAccept(
-          outcome -> {
-            outstanding.decrementAndGet(session);
-            lastFreed.set(session);
-            switch (outcome) {
-              case Outcome.Ok<T> ok -> callback.ok(value.apply(ok.value()));
-              case Outcome.Failed<T> refused -> callback.failed(refused.why());
-              case Outcome.Indeterminate<T> unknown -> callback.failed(unknown.why());
-            }
-          });
+      future.thenAccept(outcome -> {
+        outstanding.decrementAndGet(session);
+        lastFreed.set(session);
+        switch (outcome) {
+          case Outcome.Ok<T> ok -> callback.ok(value.apply(ok.value()));
+          case Outcome.Failed<T> refused -> callback.failed(refused.why());
+          case Outcome.Indeterminate<T> unknown -> callback.failed(unknown.why());
+        }
+      });
     }
 
     /**

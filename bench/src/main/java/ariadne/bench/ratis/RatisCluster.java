@@ -95,17 +95,16 @@ record RatisCluster(PeerProcesses processes, List<Integer> ports) implements Pee
 
     private static void complete(
         CompletableFuture<RaftClientReply> future, ResultCallback callback) {
-      future.whenComplete(
-          (reply, failure) -> {
-            if (failure != null) {
-              callback.failed(failure.toString());
-            } else if (!reply.isSuccess()) {
-              callback.failed(String.valueOf(reply.getException()));
-            } else {
-              byte[] content = reply.getMessage().getContent().toByteArray();
-              callback.ok(content.length == 0 ? null : content);
-            }
-          });
+      future.whenComplete((reply, failure) -> {
+        if (failure != null) {
+          callback.failed(failure.toString());
+        } else if (!reply.isSuccess()) {
+          callback.failed(String.valueOf(reply.getException()));
+        } else {
+          byte[] content = reply.getMessage().getContent().toByteArray();
+          callback.ok(content.length == 0 ? null : content);
+        }
+      });
     }
 
     @Override

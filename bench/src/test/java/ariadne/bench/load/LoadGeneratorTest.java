@@ -61,12 +61,11 @@ class LoadGeneratorTest {
               if (held.size() == 7) {
                 PeerClient.ResultCallback[] all = held.toArray(PeerClient.ResultCallback[]::new);
                 held.clear();
-                Thread.startVirtualThread(
-                    () -> {
-                      for (PeerClient.ResultCallback each : all) {
-                        each.ok(null);
-                      }
-                    });
+                Thread.startVirtualThread(() -> {
+                  for (PeerClient.ResultCallback each : all) {
+                    each.ok(null);
+                  }
+                });
               }
             }
           }

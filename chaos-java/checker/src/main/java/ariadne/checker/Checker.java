@@ -175,10 +175,9 @@ public final class Checker {
       CheckerReport other = check.apply(next.get());
       if (!(other.linearizability() instanceof Verdict.Invalid)) {
         next.flatMap(History::doubt)
-            .ifPresent(
-                doubt -> {
-                  throw doubt;
-                });
+            .ifPresent(doubt -> {
+              throw doubt;
+            });
         return other;
       }
       next = next.get().otherOrder();
@@ -279,23 +278,21 @@ public final class Checker {
     Set<Object> undecided = new HashSet<>();
     Set<String> notJudged = new TreeSet<>();
     List<KeyFailure> unseen = new ArrayList<>();
-    keys.forEach(
-        (key, ops) -> {
-          KeyCheck check = KeyCheck.of(model);
-          Optional<Counterexample> found =
-              located(() -> check.check(key, ops))
-                  .filter(wrong -> !LevelLadder.allows(level, wrong.kind()));
-          found.ifPresent(
-              wrong ->
-                  failures.add(new KeyFailure(key, model.label(), new Verdict.Invalid(wrong))));
-          if (found.isEmpty() && check.needsSearch()) {
-            undecided.add(key);
-          }
-          if (found.isEmpty() && !check.unseen().isEmpty()) {
-            unseen.add(new KeyFailure(key, model.label(), new Verdict.Unknown(check.unseen())));
-          }
-          notJudged.add(check.notJudged());
-        });
+    keys.forEach((key, ops) -> {
+      KeyCheck check = KeyCheck.of(model);
+      Optional<Counterexample> found =
+          located(() -> check.check(key, ops))
+              .filter(wrong -> !LevelLadder.allows(level, wrong.kind()));
+      found.ifPresent(
+          wrong -> failures.add(new KeyFailure(key, model.label(), new Verdict.Invalid(wrong))));
+      if (found.isEmpty() && check.needsSearch()) {
+        undecided.add(key);
+      }
+      if (found.isEmpty() && !check.unseen().isEmpty()) {
+        unseen.add(new KeyFailure(key, model.label(), new Verdict.Unknown(check.unseen())));
+      }
+      notJudged.add(check.notJudged());
+    });
     addResult(
         model.label(),
         outcome(failures.size(), unseen.size()),

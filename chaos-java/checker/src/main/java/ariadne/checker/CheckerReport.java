@@ -46,11 +46,10 @@ public record CheckerReport(
   /** The {@link #remarks} with their meanings. */
   public List<CheckerRemark> typedRemarks() {
     return checks.stream()
-        .flatMap(
-            check ->
-                Stream.of(RemarkKind.values())
-                    .filter(kind -> kind.checkName.equals(check.name()))
-                    .map(kind -> kind.of(check.summary())))
+        .flatMap(check ->
+            Stream.of(RemarkKind.values())
+                .filter(kind -> kind.checkName.equals(check.name()))
+                .map(kind -> kind.of(check.summary())))
         .toList();
   }
 

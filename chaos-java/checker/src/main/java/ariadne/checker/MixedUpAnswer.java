@@ -108,10 +108,9 @@ final class MixedUpAnswer {
       case Collection<?> several -> several.contains(question);
       case Map<?, ?> fields when question instanceof Map<?, ?> others ->
           fields.entrySet().stream()
-              .allMatch(
-                  field ->
-                      !others.containsKey(field.getKey())
-                          || fits(others.get(field.getKey()), field.getValue()));
+              .allMatch(field ->
+                  !others.containsKey(field.getKey())
+                      || fits(others.get(field.getKey()), field.getValue()));
       default -> true;
     };
   }

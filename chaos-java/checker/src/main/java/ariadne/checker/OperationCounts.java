@@ -81,15 +81,14 @@ public record OperationCounts(Count all, Map<String, Count> byF) {
     List<String> kinds =
         byF.entrySet().stream()
             .filter(kind -> kind.getValue().ok() < minOkPerKind)
-            .map(
-                kind ->
-                    "of "
-                        + kind.getValue().total()
-                        + " operations of kind "
-                        + kind.getKey()
-                        + " only "
-                        + kind.getValue().ok()
-                        + " succeeded")
+            .map(kind ->
+                "of "
+                    + kind.getValue().total()
+                    + " operations of kind "
+                    + kind.getKey()
+                    + " only "
+                    + kind.getValue().ok()
+                    + " succeeded")
             .toList();
     return kinds.isEmpty() ? "" : String.join(", and ", kinds) + ", too few to conclude anything";
   }

@@ -84,14 +84,13 @@ final class ParallelSearch {
     IntStream.range(0, threads)
         .boxed()
         .parallel()
-        .forEach(
-            searcher -> {
-              for (int i = begun.getAndIncrement(); i < keys.size(); i = begun.getAndIncrement()) {
-                long deadline = deadlineOfNext(threads, Math.max(threads, keys.size() - i));
-                int key = bySize.get(i);
-                verdicts[key] = search(keys.get(key), memory, deadline, extraSteps);
-              }
-            });
+        .forEach(searcher -> {
+          for (int i = begun.getAndIncrement(); i < keys.size(); i = begun.getAndIncrement()) {
+            long deadline = deadlineOfNext(threads, Math.max(threads, keys.size() - i));
+            int key = bySize.get(i);
+            verdicts[key] = search(keys.get(key), memory, deadline, extraSteps);
+          }
+        });
     return List.of(verdicts);
   }
 

@@ -94,13 +94,12 @@ public record ResultText(
     }
     report.checks().stream()
         .limit(report.checks().size() - report.remarks().size())
-        .map(
-            check ->
-                new CheckLine(
-                    check.name(),
-                    check.outcome().name().toLowerCase(Locale.ROOT).replace('_', ' '),
-                    check.summary(),
-                    check.elapsedNanos() / 1e9))
+        .map(check ->
+            new CheckLine(
+                check.name(),
+                check.outcome().name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                check.summary(),
+                check.elapsedNanos() / 1e9))
         .forEach(checks::add);
     return new ResultText(sentence(verdict), notes, counts(report, history, model), checks);
   }
@@ -148,11 +147,10 @@ public record ResultText(
         .filter(op -> op.byClient() && op.type() == OpType.FAIL && UnclearError.isOf(op.error()))
         .filter(op -> !Accesses.isQuery(op.f()) && (key == null || key.equals(op.key())))
         .findFirst()
-        .map(
-            op ->
-                "Operation %d, :%s, is noted as :fail by %s: after that nobody knows whether it"
-                        .formatted(op.index(), op.f(), CallFormatter.value(op.error()))
-                    + " happened, so its type is :info.");
+        .map(op ->
+            "Operation %d, :%s, is noted as :fail by %s: after that nobody knows whether it"
+                    .formatted(op.index(), op.f(), CallFormatter.value(op.error()))
+                + " happened, so its type is :info.");
   }
 
   /** What nobody wrote may have been there before, or it was rounded on its way into the file. */

@@ -41,11 +41,8 @@ public record StartState(List<KeyHistory> keys, Object value, List<String> remar
     }
     return new StartState(
         keys.stream()
-            .map(
-                key ->
-                    transactions
-                        ? TransactionStart.asNil(key, value)
-                        : StartValue.added(key, value))
+            .map(key ->
+                transactions ? TransactionStart.asNil(key, value) : StartValue.added(key, value))
             .toList(),
         value,
         known.isPresent() ? List.of() : List.of(assumed(value)));

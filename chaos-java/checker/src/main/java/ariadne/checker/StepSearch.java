@@ -90,21 +90,19 @@ final class StepSearch {
   }
 
   private Verdict explainedInTime(KeyHistory key, Verdict.Invalid invalid) {
-    return new Verdict.Invalid(
-        () ->
-            model
-                .within(EXPLANATION_NANOS + GRACE_NANOS, invalid::counterexample)
-                .orElseGet(
-                    () ->
-                        new Counterexample(
-                            key.key(),
-                            AnomalyKind.ORDER,
-                            CallFormatter.sentence(
-                                key,
-                                "no order of the %,d operations explains all their answers."
-                                    .formatted(key.calls().size())),
-                            null,
-                            List.of())));
+    return new Verdict.Invalid(() ->
+        model
+            .within(EXPLANATION_NANOS + GRACE_NANOS, invalid::counterexample)
+            .orElseGet(() ->
+                new Counterexample(
+                    key.key(),
+                    AnomalyKind.ORDER,
+                    CallFormatter.sentence(
+                        key,
+                        "no order of the %,d operations explains all their answers."
+                            .formatted(key.calls().size())),
+                    null,
+                    List.of())));
   }
 
   private CheckerReport report(

@@ -58,24 +58,23 @@ class HardCasesTest {
   void a_hot_key_whose_failed_cas_do_not_say_what_they_saw() {
     List<Op> ops =
         ops(new HistoryGenerator(2, 1, 50, 2_000, 0, 0)).stream()
-            .map(
-                op ->
-                    op.seen() == null
-                        ? op
-                        : new Op(
-                            -1,
-                            op.type(),
-                            op.process(),
-                            op.f(),
-                            op.key(),
-                            op.value(),
-                            op.timeNanos(),
-                            null,
-                            null,
-                            null,
-                            null,
-                            null,
-                            op.extra()))
+            .map(op ->
+                op.seen() == null
+                    ? op
+                    : new Op(
+                        -1,
+                        op.type(),
+                        op.process(),
+                        op.f(),
+                        op.key(),
+                        op.value(),
+                        op.timeNanos(),
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        op.extra()))
             .toList();
     assertThat(Checker.check(History.of(ops), SequentialModel.CAS_REGISTER, BUDGET).verdict())
         .isEqualTo(new Verdict.Valid());

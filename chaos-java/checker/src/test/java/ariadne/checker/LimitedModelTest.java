@@ -68,17 +68,16 @@ class LimitedModelTest {
   @Test
   void whatTheModelThrowsComesFromItsOwnLine() {
     Model wrong = new WaitingModel(null, null);
-    assertThatThrownBy(
-            () ->
-                Checker.check(
-                    History.of(
-                        List.of(
-                            Op.invoke(0, "write", null, null, -1),
-                            Op.invoke(0, "write", null, null, -1).ok(-1),
-                            Op.invoke(0, "write", null, null, -1),
-                            Op.invoke(0, "write", null, null, -1).ok(-1))),
-                    wrong,
-                    CheckBudget.ofSeconds(10)))
+    assertThatThrownBy(() ->
+            Checker.check(
+                History.of(
+                    List.of(
+                        Op.invoke(0, "write", null, null, -1),
+                        Op.invoke(0, "write", null, null, -1).ok(-1),
+                        Op.invoke(0, "write", null, null, -1),
+                        Op.invoke(0, "write", null, null, -1).ok(-1))),
+                wrong,
+                CheckBudget.ofSeconds(10)))
         .isInstanceOf(NullPointerException.class)
         .satisfies(e -> assertThat(e.getStackTrace()[0].getMethodName()).isEqualTo("step"));
   }

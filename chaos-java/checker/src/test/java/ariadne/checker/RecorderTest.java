@@ -116,14 +116,13 @@ class RecorderTest {
                   throw new TimeoutException("late");
                 }))
         .isNull();
-    assertThatThrownBy(
-            () ->
-                recorder.write(
-                    "x",
-                    2,
-                    () -> {
-                      throw new IOException("a bug");
-                    }))
+    assertThatThrownBy(() ->
+            recorder.write(
+                "x",
+                2,
+                () -> {
+                  throw new IOException("a bug");
+                }))
         .hasMessage("a bug");
     assertThat(entries())
         .extracting(Op::type)
@@ -176,16 +175,15 @@ class RecorderTest {
   @Test
   void the_exception_of_a_thread_ends_the_test() {
     AtomicLong calls = new AtomicLong();
-    assertThatThrownBy(
-            () ->
-                recorder.inThreads(
-                    2,
-                    1_000_000_000,
-                    i -> {
-                      if (calls.incrementAndGet() == 1_000) {
-                        throw new IOException("thrown by a thread");
-                      }
-                    }))
+    assertThatThrownBy(() ->
+            recorder.inThreads(
+                2,
+                1_000_000_000,
+                i -> {
+                  if (calls.incrementAndGet() == 1_000) {
+                    throw new IOException("thrown by a thread");
+                  }
+                }))
         .isInstanceOf(IOException.class)
         .hasMessage("thrown by a thread");
   }

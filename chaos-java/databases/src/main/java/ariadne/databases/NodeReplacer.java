@@ -48,16 +48,15 @@ final class NodeReplacer {
 
   /** Starts to replace a node that lost its disk. Does not wait. */
   void replace(String node) {
-    executor.execute(
-        () -> {
-          try {
-            replaceNow(node);
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          } catch (IOException | RuntimeException e) {
-            failure = "replacing " + node + ": " + e.getMessage();
-          }
-        });
+    executor.execute(() -> {
+      try {
+        replaceNow(node);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      } catch (IOException | RuntimeException e) {
+        failure = "replacing " + node + ": " + e.getMessage();
+      }
+    });
   }
 
   /**

@@ -121,10 +121,8 @@ final class NodeSampler implements AutoCloseable {
         latest.values().stream()
             .filter(NodeState::leading)
             .reduce((a, b) -> NodeState.isLower(a.leads(), b.leads()) ? b : a)
-            .filter(
-                now ->
-                    lastReportedBallot == null
-                        || NodeState.isLower(lastReportedBallot, now.leads()));
+            .filter(now ->
+                lastReportedBallot == null || NodeState.isLower(lastReportedBallot, now.leads()));
     leader.ifPresent(now -> lastReportedBallot = now.leads());
     return leader.map(NodeState::node);
   }

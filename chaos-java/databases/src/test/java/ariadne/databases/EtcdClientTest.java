@@ -61,11 +61,10 @@ final class EtcdClientTest {
                   client.cas("r1", "1", "2"),
                   client.call("renew", "l1", "7"),
                   client.call("release", "l1", "7")))
-          .allSatisfy(
-              reply -> {
-                assertThat(reply.status()).isEqualTo(ReplyStatus.INDETERMINATE);
-                assertThat(reply.reason()).contains("leader changed");
-              });
+          .allSatisfy(reply -> {
+            assertThat(reply.status()).isEqualTo(ReplyStatus.INDETERMINATE);
+            assertThat(reply.reason()).contains("leader changed");
+          });
     } finally {
       gateway.stop(0);
     }

@@ -130,15 +130,14 @@ public final class CrashStates {
   }
 
   private DiskImage withoutData(boolean commits, List<RegularFile> files) throws IOException {
-    return after(
-        fork -> {
-          fork.cut(commits, (file, block) -> false);
-          for (RegularFile file : files) {
-            if (fork.tree().has(file.number)) {
-              fork.tree().file(file.number).bytes.loseUnawaited(file.bytes);
-            }
-          }
-        });
+    return after(fork -> {
+      fork.cut(commits, (file, block) -> false);
+      for (RegularFile file : files) {
+        if (fork.tree().has(file.number)) {
+          fork.tree().file(file.number).bytes.loseUnawaited(file.bytes);
+        }
+      }
+    });
   }
 
   private void sizesFirst(NodeDisk fork) throws IOException {
@@ -181,9 +180,8 @@ public final class CrashStates {
     if (blocks.length > 2) {
       int hole = blocks[blocks.length / 2];
       images.add(
-          journaled(
-              (file, block) ->
-                  file.bytes.isOverwrite(block) && (file.number != last.number || block != hole)));
+          journaled((file, block) ->
+              file.bytes.isOverwrite(block) && (file.number != last.number || block != hole)));
     }
     return images;
   }

@@ -144,13 +144,12 @@ public final class DiskImage implements Serializable {
         .filter(isMeant)
         .forEach(it -> mixed.put(it, other.entries.get(it)));
     SortedMap<String, ImageEntry> reachable = new TreeMap<>();
-    mixed.forEach(
-        (path, entry) -> {
-          ImageEntry parent = reachable.get(parent(path));
-          if (path.isEmpty() || (parent != null && parent.type() == Inode.FOLDER)) {
-            reachable.put(path, entry);
-          }
-        });
+    mixed.forEach((path, entry) -> {
+      ImageEntry parent = reachable.get(parent(path));
+      if (path.isEmpty() || (parent != null && parent.type() == Inode.FOLDER)) {
+        reachable.put(path, entry);
+      }
+    });
     return new DiskImage(reachable);
   }
 
@@ -174,13 +173,12 @@ public final class DiskImage implements Serializable {
   /** The files and directories that do not belong to root. */
   public List<FileOwner> owners() {
     List<FileOwner> owners = new ArrayList<>();
-    entries.forEach(
-        (path, entry) -> {
-          FileAttributes it = entry.attributes();
-          if (it.owner() != 0 || it.group() != 0) {
-            owners.add(new FileOwner(FileName.shown(path), it.owner(), it.group()));
-          }
-        });
+    entries.forEach((path, entry) -> {
+      FileAttributes it = entry.attributes();
+      if (it.owner() != 0 || it.group() != 0) {
+        owners.add(new FileOwner(FileName.shown(path), it.owner(), it.group()));
+      }
+    });
     return owners;
   }
 
@@ -193,20 +191,19 @@ public final class DiskImage implements Serializable {
   List<RecordedOperation> operations() {
     List<RecordedOperation> operations = new ArrayList<>();
     Map<Long, Long> numbers = new HashMap<>();
-    entries.forEach(
-        (path, entry) -> {
-          boolean isNew = numbers.putIfAbsent(entry.inode(), numbers.size() + 1L) == null;
-          long number = numbers.get(entry.inode());
-          long folder = numbers.get(entries.get(parent(path)).inode());
-          String name = path.substring(path.lastIndexOf('/') + 1);
-          if (!isNew) {
-            operations.add(new AddLink(number, folder, name));
-          } else if (!path.isEmpty()) {
-            operations.add(
-                new CreateInode(folder, name, entry.attributes(), entry.device(), entry.target()));
-            operations.addAll(entry.contents().operations(number));
-          }
-        });
+    entries.forEach((path, entry) -> {
+      boolean isNew = numbers.putIfAbsent(entry.inode(), numbers.size() + 1L) == null;
+      long number = numbers.get(entry.inode());
+      long folder = numbers.get(entries.get(parent(path)).inode());
+      String name = path.substring(path.lastIndexOf('/') + 1);
+      if (!isNew) {
+        operations.add(new AddLink(number, folder, name));
+      } else if (!path.isEmpty()) {
+        operations.add(
+            new CreateInode(folder, name, entry.attributes(), entry.device(), entry.target()));
+        operations.addAll(entry.contents().operations(number));
+      }
+    });
     // Last, because the operations above change the times.
     entries
         .values()

@@ -78,19 +78,18 @@ public final class DiskServer {
     Thread.ofPlatform()
         .daemon()
         .name("end with the parent")
-        .start(
-            () -> {
-              // A dead parent may look alive for long, but this process gets another one at once.
-              while (own.parent().filter(it -> it.pid() == parent).isPresent()) {
-                LockSupport.parkNanos(PARENT_POLL_NANOS);
-              }
-              try {
-                new ProcessBuilder("umount", "-l", mount).start().waitFor();
-              } catch (IOException | InterruptedException e) {
-                System.err.println("the disks stay mounted: " + e);
-              }
-              System.exit(0);
-            });
+        .start(() -> {
+          // A dead parent may look alive for long, but this process gets another one at once.
+          while (own.parent().filter(it -> it.pid() == parent).isPresent()) {
+            LockSupport.parkNanos(PARENT_POLL_NANOS);
+          }
+          try {
+            new ProcessBuilder("umount", "-l", mount).start().waitFor();
+          } catch (IOException | InterruptedException e) {
+            System.err.println("the disks stay mounted: " + e);
+          }
+          System.exit(0);
+        });
   }
 
   private static void serve(MountedDisks disks, Path socket, boolean gather) throws IOException {

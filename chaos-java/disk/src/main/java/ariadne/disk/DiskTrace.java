@@ -64,11 +64,9 @@ public final class DiskTrace implements Serializable {
         && base.entries.values().stream().allMatch(it -> it.attributes().extended().isEmpty())
         && steps.stream()
             .map(TraceStep::effect)
-            .noneMatch(
-                it ->
-                    it instanceof PunchHole
-                        || (it instanceof SetAttributes set
-                            && !set.attributes().extended().isEmpty()));
+            .noneMatch(it ->
+                it instanceof PunchHole
+                    || (it instanceof SetAttributes set && !set.attributes().extended().isEmpty()));
   }
 
   private boolean has(WriteWay way) {

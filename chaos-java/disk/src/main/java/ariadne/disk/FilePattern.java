@@ -12,14 +12,13 @@ final class FilePattern {
   FilePattern(String text) {
     StringBuilder regex = new StringBuilder("(.*/)?");
     text.codePoints()
-        .forEach(
-            c -> {
-              switch (c) {
-                case '*' -> regex.append(".*");
-                case '?' -> regex.append('.');
-                default -> regex.append(Pattern.quote(Character.toString(c)));
-              }
-            });
+        .forEach(c -> {
+          switch (c) {
+            case '*' -> regex.append(".*");
+            case '?' -> regex.append('.');
+            default -> regex.append(Pattern.quote(Character.toString(c)));
+          }
+        });
     pattern = Pattern.compile(regex.toString(), Pattern.DOTALL);
   }
 

@@ -147,9 +147,8 @@ public final class FileRoles implements Serializable {
       Map<String, List<String>> others = learned.candidates(rehearsal, depth);
       learned
           .candidates(created, depth)
-          .forEach(
-              (directory, names) ->
-                  learned.pair(directory, others.getOrDefault(directory, List.of()), names));
+          .forEach((directory, names) ->
+              learned.pair(directory, others.getOrDefault(directory, List.of()), names));
     }
     return learned;
   }

@@ -217,14 +217,13 @@ class NodeDisk {
     int length = data.remaining();
     unforced.writes(file, offset, length);
     journal.write(file);
-    retryWhenFull(
-        () -> {
-          if (way == WriteWay.DIRECT) {
-            journal.reached(file, file.bytes.writeDirectly(data, offset));
-          } else if (file.bytes.write(data, offset)) {
-            journal.grow(file, way == WriteWay.GATHERED);
-          }
-        });
+    retryWhenFull(() -> {
+      if (way == WriteWay.DIRECT) {
+        journal.reached(file, file.bytes.writeDirectly(data, offset));
+      } else if (file.bytes.write(data, offset)) {
+        journal.grow(file, way == WriteWay.GATHERED);
+      }
+    });
     journal.touch(file);
     faults.written(file, offset, length);
     lastWrite = new LastWrite(file, offset, length);

@@ -13,14 +13,13 @@ final class AbandonedDisks {
   public static void main(String[] arguments) throws InterruptedException {
     Thread start =
         Thread.ofPlatform()
-            .start(
-                () -> {
-                  try {
-                    DiskProcess.start(Path.of(arguments[0]));
-                  } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                  }
-                });
+            .start(() -> {
+              try {
+                DiskProcess.start(Path.of(arguments[0]));
+              } catch (IOException e) {
+                throw new UncheckedIOException(e);
+              }
+            });
     if (Boolean.parseBoolean(arguments[1])) {
       start.join();
     }

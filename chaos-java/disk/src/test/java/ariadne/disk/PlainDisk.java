@@ -127,14 +127,13 @@ final class PlainDisk {
     /** The same with what the disk has after the end, in the last block. */
     byte[] lasting(int size) {
       byte[] lasting = new byte[size];
-      before.blocks.forEach(
-          (block, place) -> {
-            int from = block * BLOCK;
-            if (from < lasting.length && place.written != null) {
-              int length = Math.min(BLOCK, lasting.length - from);
-              System.arraycopy(place.lasting, 0, lasting, from, length);
-            }
-          });
+      before.blocks.forEach((block, place) -> {
+        int from = block * BLOCK;
+        if (from < lasting.length && place.written != null) {
+          int length = Math.min(BLOCK, lasting.length - from);
+          System.arraycopy(place.lasting, 0, lasting, from, length);
+        }
+      });
       return lasting;
     }
 
@@ -518,11 +517,10 @@ final class PlainDisk {
   void flush() {
     files()
         .filter(PlainFile::hasUnflushed)
-        .forEach(
-            file -> {
-              file.flush();
-              file.forgetForced();
-            });
+        .forEach(file -> {
+          file.flush();
+          file.forgetForced();
+        });
   }
 
   /** The journal is committed just as the power fails. */

@@ -61,12 +61,11 @@ public final class AimedDraw {
   /** The nodes that some of the selected choices may hit; all if there is no choice at all. */
   private List<String> candidates(Predicate<NemesisChoice> isSelected) {
     return nodes.stream()
-        .filter(
-            node ->
-                choices.isEmpty()
-                    || choices.stream()
-                        .filter(isSelected)
-                        .anyMatch(it -> !shapesOn(node, it).isEmpty()))
+        .filter(node ->
+            choices.isEmpty()
+                || choices.stream()
+                    .filter(isSelected)
+                    .anyMatch(it -> !shapesOn(node, it).isEmpty()))
         .toList();
   }
 
@@ -115,16 +114,15 @@ public final class AimedDraw {
             ? new FaultEvent(victim, EventKind.LISTENS, "")
             : new FaultEvent(victim, EventKind.LOGS, oneOf(texts));
     onVictim(disturbance.get(), delayMillis, DISTURBANCE_MILLIS)
-        .ifPresent(
-            fault ->
-                faults.add(
-                    new AwaitedFault(
-                        0,
-                        event,
-                        recoveryMillis,
-                        recoveryMillis + RECOVERY_TICKS * tick,
-                        true,
-                        fault)));
+        .ifPresent(fault ->
+            faults.add(
+                new AwaitedFault(
+                    0,
+                    event,
+                    recoveryMillis,
+                    recoveryMillis + RECOVERY_TICKS * tick,
+                    true,
+                    fault)));
   }
 
   private Optional<FaultKind> chosen(Set<FaultKind> kinds) {
@@ -148,10 +146,9 @@ public final class AimedDraw {
         .map(
             choice -> kind.traits().draw(oneOf(shapesOn(victim, choice)), nodes, List.of(), random))
         .map(fault -> FaultParser.parse(fault.text(), node -> victim).text())
-        .map(
-            text ->
-                new WrittenFault(
-                    startMillis, startMillis + lengthMillis, text, new WrittenFault.Roles(), ""));
+        .map(text ->
+            new WrittenFault(
+                startMillis, startMillis + lengthMillis, text, new WrittenFault.Roles(), ""));
   }
 
   private <T> T oneOf(List<T> all) {

@@ -92,11 +92,10 @@ public final class ClassicPace implements StepSource {
   public static boolean suitsFailovers(List<NemesisChoice> choices) {
     return choices.stream().anyMatch(it -> FailoverDraw.ISOLATING.contains(it.kind()))
         && choices.stream()
-            .allMatch(
-                it ->
-                    FailoverDraw.times(it)
-                        ? FailoverDraw.allowsSlowdown(it) || ClassicScenarios.namesNoShape(it)
-                        : FailoverDraw.runsBeside(it.kind()));
+            .allMatch(it ->
+                FailoverDraw.times(it)
+                    ? FailoverDraw.allowsSlowdown(it) || ClassicScenarios.namesNoShape(it)
+                    : FailoverDraw.runsBeside(it.kind()));
   }
 
   /** Whether a test with these limits may play any scenario. */

@@ -41,11 +41,10 @@ final class ClassicScenarios {
       FaultLimits limits, FaultScenario scenario, List<String> nodes) {
     List<WrittenStep> steps =
         scenario.steps().stream()
-            .map(
-                step ->
-                    step.retaining(
-                        it -> !FailoverDraw.SLOWDOWNS.containsKey(it.kind()) || allows(limits, it),
-                        nodes))
+            .map(step ->
+                step.retaining(
+                    it -> !FailoverDraw.SLOWDOWNS.containsKey(it.kind()) || allows(limits, it),
+                    nodes))
             .toList();
     return Optional.of(new FaultScenario(scenario.name(), steps))
         .filter(it -> steps.stream().allMatch(step -> admits(limits, step, nodes)));
@@ -65,12 +64,11 @@ final class ClassicScenarios {
 
   private static boolean allows(FaultLimits limits, Fault fault) {
     return limits.choices().stream()
-        .anyMatch(
-            it ->
-                it.kind() == fault.kind()
-                    && (FailoverDraw.allowsSlowdown(it)
-                        || namesNoShape(it)
-                        || it.shapes().contains(JUMP)));
+        .anyMatch(it ->
+            it.kind() == fault.kind()
+                && (FailoverDraw.allowsSlowdown(it)
+                    || namesNoShape(it)
+                    || it.shapes().contains(JUMP)));
   }
 
   /**

@@ -47,15 +47,14 @@ public record ClockSkewFault(String shape, SortedMap<String, ClockSetting> setti
   @Override
   public String text() {
     StringBuilder text = new StringBuilder("clock");
-    settings.forEach(
-        (node, setting) -> {
-          if (setting.offsetMillis() != 0) {
-            text.append(String.format(Locale.ROOT, " %s %+dms", node, setting.offsetMillis()));
-          }
-          if (setting.rate() != 1.0 || setting.offsetMillis() == 0) {
-            text.append(' ').append(node).append(" x").append(setting.rate());
-          }
-        });
+    settings.forEach((node, setting) -> {
+      if (setting.offsetMillis() != 0) {
+        text.append(String.format(Locale.ROOT, " %s %+dms", node, setting.offsetMillis()));
+      }
+      if (setting.rate() != 1.0 || setting.offsetMillis() == 0) {
+        text.append(' ').append(node).append(" x").append(setting.rate());
+      }
+    });
     return text.toString();
   }
 

@@ -93,11 +93,10 @@ public record FaultAims(Map<String, List<String>> rolesByKind) {
   }
 
   private List<NodeRole> hittable(FaultKind kind, NodeRoles roles, boolean sparesMajority) {
-    return roles.select(
-        role ->
-            (role.hasClients() || !needsClients(kind))
-                && role.nodes().size() >= minNodes(kind, sparesMajority)
-                && (named(kind).isEmpty() || named(kind).contains(role.name())));
+    return roles.select(role ->
+        (role.hasClients() || !needsClients(kind))
+            && role.nodes().size() >= minNodes(kind, sparesMajority)
+            && (named(kind).isEmpty() || named(kind).contains(role.name())));
   }
 
   private boolean isEnough(FaultKind kind, List<NodeRole> hit) {

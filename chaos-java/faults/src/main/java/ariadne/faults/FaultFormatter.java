@@ -34,12 +34,11 @@ final class FaultFormatter {
     senders.forEach(
         (to, from) -> receivers.computeIfAbsent(from, missed -> new ArrayList<>()).add(to));
     return receivers.entrySet().stream()
-        .map(
-            entry ->
-                list(entry.getValue())
-                    + (entry.getValue().size() == 1 ? " does" : " do")
-                    + " not hear "
-                    + list(entry.getKey()))
+        .map(entry ->
+            list(entry.getValue())
+                + (entry.getValue().size() == 1 ? " does" : " do")
+                + " not hear "
+                + list(entry.getKey()))
         .collect(Collectors.joining("; "));
   }
 

@@ -28,13 +28,12 @@ public record FaultLimits(
     return choices.stream()
         .filter(choice -> choice.kind() == kind && kind.traits().stopsNodes())
         .flatMap(choice -> choice.shapes().stream())
-        .mapToInt(
-            shape ->
-                shape.name().equals(FaultTargets.ONE.label())
-                    ? 1
-                    : shape.name().equals(FaultTargets.MINORITY.label())
-                        ? Math.max(1, minority())
-                        : nodes)
+        .mapToInt(shape ->
+            shape.name().equals(FaultTargets.ONE.label())
+                ? 1
+                : shape.name().equals(FaultTargets.MINORITY.label())
+                    ? Math.max(1, minority())
+                    : nodes)
         .max()
         .orElse(nodes);
   }

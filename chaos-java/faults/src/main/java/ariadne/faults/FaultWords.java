@@ -141,13 +141,12 @@ final class FaultWords {
   /** The same, if there has to be one. */
   <E extends Enum<E> & NamedOption> E required(Class<E> type) {
     return option(type)
-        .orElseThrow(
-            () ->
-                unreadable(
-                    first(word -> !isNode(word))
-                            .map(word -> word + " is unknown")
-                            .orElse("it does not say what happens")
-                        + "; there are: "
-                        + String.join(", ", NamedOption.labels(type))));
+        .orElseThrow(() ->
+            unreadable(
+                first(word -> !isNode(word))
+                        .map(word -> word + " is unknown")
+                        .orElse("it does not say what happens")
+                    + "; there are: "
+                    + String.join(", ", NamedOption.labels(type))));
   }
 }

@@ -146,11 +146,9 @@ public record Grudge(SortedSet<DirectedLink> cuts) {
       lost.merge(cut.to(), 1, Integer::sum);
     }
     return cuts.stream()
-        .flatMap(
-            cut ->
-                Stream.of(cut.from(), cut.to())
-                    .filter(
-                        end -> lost.get(end) >= Math.max(lost.get(cut.from()), lost.get(cut.to()))))
+        .flatMap(cut ->
+            Stream.of(cut.from(), cut.to())
+                .filter(end -> lost.get(end) >= Math.max(lost.get(cut.from()), lost.get(cut.to()))))
         .distinct()
         .sorted()
         .toList();
@@ -159,11 +157,10 @@ public record Grudge(SortedSet<DirectedLink> cuts) {
   /** The nodes that have working links to and from this one, and the node itself. */
   public Set<String> visibleFrom(String node, Collection<String> nodes) {
     Set<String> visible = new TreeSet<>(nodes);
-    visible.removeIf(
-        other ->
-            !other.equals(node)
-                && (cuts.contains(new DirectedLink(other, node))
-                    || cuts.contains(new DirectedLink(node, other))));
+    visible.removeIf(other ->
+        !other.equals(node)
+            && (cuts.contains(new DirectedLink(other, node))
+                || cuts.contains(new DirectedLink(node, other))));
     return visible;
   }
 }

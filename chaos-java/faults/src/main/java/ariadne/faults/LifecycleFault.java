@@ -57,11 +57,10 @@ public record LifecycleFault(FaultKind kind, String shape, List<String> nodes, S
   /** The links between its nodes and the others, in both directions. */
   public List<DirectedLink> links(List<String> all) {
     return all.stream()
-        .flatMap(
-            from ->
-                all.stream()
-                    .filter(to -> nodes.contains(from) != nodes.contains(to))
-                    .map(to -> new DirectedLink(from, to)))
+        .flatMap(from ->
+            all.stream()
+                .filter(to -> nodes.contains(from) != nodes.contains(to))
+                .map(to -> new DirectedLink(from, to)))
         .toList();
   }
 

@@ -105,11 +105,10 @@ public record NemesisChoice(FaultKind kind, List<FaultShape> shapes) {
   public String toString() {
     return kind.label()
         + shapes.stream()
-            .map(
-                shape ->
-                    shape.direction() == CutDirection.SYMMETRIC
-                        ? shape.name()
-                        : shape.name() + " " + shape.direction().label())
+            .map(shape ->
+                shape.direction() == CutDirection.SYMMETRIC
+                    ? shape.name()
+                    : shape.name() + " " + shape.direction().label())
             .collect(Collectors.joining(", ", " (", ")"));
   }
 }

@@ -53,9 +53,8 @@ public final class OverlappingFaults implements FaultInjector {
     later.forEach(fault -> fault.start(overlapping));
     // Changes of one kind happen together: all disks recover, and then all nodes start.
     Map<String, List<Consumer<FaultInjector>>> byKind = new LinkedHashMap<>();
-    overlapping.changes.forEach(
-        (thing, change) ->
-            byKind.computeIfAbsent(thing.getFirst(), kind -> new ArrayList<>()).add(change));
+    overlapping.changes.forEach((thing, change) ->
+        byKind.computeIfAbsent(thing.getFirst(), kind -> new ArrayList<>()).add(change));
     for (List<Consumer<FaultInjector>> batch : byKind.values()) {
       injector.together(batch, change -> change.accept(injector));
     }

@@ -135,10 +135,8 @@ public record PowerFault(
     @Override
     List<NemesisChoice.FaultShape> choose(String label, List<String> names) {
       return super.choose(label, names).stream()
-          .filter(
-              shape ->
-                  !names.isEmpty()
-                      || !List.of(PowerLoss.YOUNG.label(), SILENT).contains(shape.name()))
+          .filter(shape ->
+              !names.isEmpty() || !List.of(PowerLoss.YOUNG.label(), SILENT).contains(shape.name()))
           .toList();
     }
 

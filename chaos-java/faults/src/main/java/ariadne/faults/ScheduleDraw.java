@@ -72,12 +72,11 @@ final class ScheduleDraw {
           .map(NemesisChoice.FaultShape::name)
           .distinct()
           .filter(name -> deck.stream().noneMatch(waiting -> waiting.name().equals(name)))
-          .forEach(
-              name -> {
-                List<NemesisChoice.FaultShape> direction =
-                    choice.shapes().stream().filter(shape -> shape.name().equals(name)).toList();
-                shuffled.add(direction.get(random.nextInt(direction.size())));
-              });
+          .forEach(name -> {
+            List<NemesisChoice.FaultShape> direction =
+                choice.shapes().stream().filter(shape -> shape.name().equals(name)).toList();
+            shuffled.add(direction.get(random.nextInt(direction.size())));
+          });
       Collections.shuffle(shuffled, random);
       deck.addAll(shuffled);
     }

@@ -218,10 +218,9 @@ final class ScheduleParser {
       Fault part = FaultParser.parse(fault.textFor(List.of(target)), word -> word);
       Optional<TimedLine> end =
           later.stream()
-              .filter(
-                  it ->
-                      part.isEndedBy(it.words())
-                          || fault instanceof DelayFault delay && delay.isReplacedBy(it.words()))
+              .filter(it ->
+                  part.isEndedBy(it.words())
+                      || fault instanceof DelayFault delay && delay.isReplacedBy(it.words()))
               .findFirst();
       end.ifPresent(
           it -> endedNodes.computeIfAbsent(it, first -> new HashSet<>()).addAll(part.nodes()));
@@ -231,12 +230,11 @@ final class ScheduleParser {
           .add(target);
     }
     return byEnd.entrySet().stream()
-        .map(
-            each ->
-                new TimedLine(
-                    line.startMillis(),
-                    each.getKey(),
-                    byEnd.size() == 1 ? text : fault.textFor(each.getValue())))
+        .map(each ->
+            new TimedLine(
+                line.startMillis(),
+                each.getKey(),
+                byEnd.size() == 1 ? text : fault.textFor(each.getValue())))
         .toList();
   }
 
@@ -314,11 +312,10 @@ final class ScheduleParser {
       words.stream()
           .skip(1)
           .filter(node -> !ended.contains(node))
-          .forEach(
-              node ->
-                  remarks.add(
-                      "%s %s%sdoes nothing: no %s of %s lasts until then%s"
-                          .formatted(verb, node, at, begin, node, FIXED_LENGTH)));
+          .forEach(node ->
+              remarks.add(
+                  "%s %s%sdoes nothing: no %s of %s lasts until then%s"
+                      .formatted(verb, node, at, begin, node, FIXED_LENGTH)));
     } else if (ended.isEmpty()) {
       remarks.add(
           line.text() + at + "does nothing: no matching fault lasts until then" + FIXED_LENGTH);
@@ -336,13 +333,12 @@ final class ScheduleParser {
     }
     leftOut.stream()
         .limit(MAX_NAMED_LINES)
-        .forEach(
-            line ->
-                remarks.add(
-                    line.text()
-                        + " at "
-                        + seconds(line.startMillis())
-                        + " s is skipped: only the simulation can inject it"));
+        .forEach(line ->
+            remarks.add(
+                line.text()
+                    + " at "
+                    + seconds(line.startMillis())
+                    + " s is skipped: only the simulation can inject it"));
     if (leftOut.size() > MAX_NAMED_LINES) {
       remarks.add("results.edn lists all " + leftOut.size() + " such lines under :skipped");
     }

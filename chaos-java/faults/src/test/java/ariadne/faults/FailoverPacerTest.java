@@ -296,9 +296,8 @@ final class FailoverPacerTest {
   void aSparedMajorityGetsNoFault() {
     assertThat(new ModelCluster(pacer(1, ALL, THREE, true), THREE, 300).steps)
         .anyMatch(FailoverStep::restartsNodes)
-        .allMatch(
-            step ->
-                step.faults().stream().allMatch(it -> it.fault().nodes().equals(step.minority())));
+        .allMatch(step ->
+            step.faults().stream().allMatch(it -> it.fault().nodes().equals(step.minority())));
   }
 
   /** A minute in which every node acknowledges writes at any time. Returns each step's length. */
@@ -393,16 +392,13 @@ final class FailoverPacerTest {
     assertThat(new ModelCluster(pacer(1, DEFAULTS, THREE, false), THREE, 300).steps)
         .filteredOn(step -> step.slowdown().orElse(null) instanceof DiskFault)
         .hasSizeGreaterThan(2)
-        .allSatisfy(
-            step -> {
-              List<String> slow = step.slowdown().orElseThrow().nodes();
-              assertThat(slow).isNotEmpty().doesNotContainAnyElementsOf(step.minority());
-              assertThat(step.faults())
-                  .anyMatch(
-                      it ->
-                          it.fault() instanceof PowerFault power
-                              && power.nodes().containsAll(slow));
-            });
+        .allSatisfy(step -> {
+          List<String> slow = step.slowdown().orElseThrow().nodes();
+          assertThat(slow).isNotEmpty().doesNotContainAnyElementsOf(step.minority());
+          assertThat(step.faults())
+              .anyMatch(
+                  it -> it.fault() instanceof PowerFault power && power.nodes().containsAll(slow));
+        });
   }
 
   @ParameterizedTest

@@ -148,9 +148,8 @@ class FaultScheduleTest {
       huntedFaults += hunted.faults().size();
       hunted.faults().stream()
           .filter(fault -> fault.endMillis() < 60_000)
-          .forEach(
-              fault ->
-                  assertThat(fault.endMillis() - fault.startMillis()).isBetween(2_000L, 5_000L));
+          .forEach(fault ->
+              assertThat(fault.endMillis() - fault.startMillis()).isBetween(2_000L, 5_000L));
     }
     assertThat(huntedFaults).isGreaterThan(faults * 3 / 2);
   }
@@ -367,11 +366,8 @@ class FaultScheduleTest {
                     .faults())
             .as("%s, %s", kind, pace)
             .isNotEmpty()
-            .allSatisfy(
-                fault ->
-                    assertThat(fault.resolve(two, List.of("n2")).nodes())
-                        .isNotEmpty()
-                        .isSubsetOf(two));
+            .allSatisfy(fault ->
+                assertThat(fault.resolve(two, List.of("n2")).nodes()).isNotEmpty().isSubsetOf(two));
       }
     }
   }

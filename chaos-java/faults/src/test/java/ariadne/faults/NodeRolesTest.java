@@ -116,10 +116,9 @@ final class NodeRolesTest {
     } else {
       // A partition that was written down lists both ends of its links.
       assertThat(faults)
-          .allMatch(
-              it ->
-                  it.links().cuts().stream()
-                      .allMatch(cut -> VOLUMES.contains(cut.from()) || VOLUMES.contains(cut.to())))
+          .allMatch(it ->
+              it.links().cuts().stream()
+                  .allMatch(cut -> VOLUMES.contains(cut.from()) || VOLUMES.contains(cut.to())))
           .allMatch(it -> !it.links().cuts().isEmpty() || VOLUMES.containsAll(it.nodes()));
       assertThat(hit).containsAll(VOLUMES);
     }

@@ -243,14 +243,13 @@ class PartitionFaultTest {
 
   @Test
   void aBridgeCannotHaveNodesThatHearNobody() {
-    assertThatThrownBy(
-            () ->
-                PartitionFault.draw(
-                    PartitionShape.BRIDGE,
-                    CutDirection.HEARS_NOBODY,
-                    Nodes.named(5),
-                    List.of(),
-                    new Random(1)))
+    assertThatThrownBy(() ->
+            PartitionFault.draw(
+                PartitionShape.BRIDGE,
+                CutDirection.HEARS_NOBODY,
+                Nodes.named(5),
+                List.of(),
+                new Random(1)))
         .hasMessage("bridge cannot be hears-nobody");
   }
 }

@@ -24,13 +24,12 @@ final class ScheduleParserTest {
   /** Start, end and text of each fault. */
   private static List<String> faults(FaultSchedule schedule, String leader) {
     return schedule.faults().stream()
-        .map(
-            fault ->
-                fault.startMillis()
-                    + "-"
-                    + fault.endMillis()
-                    + " "
-                    + fault.resolve(NODES, List.of(leader)).text())
+        .map(fault ->
+            fault.startMillis()
+                + "-"
+                + fault.endMillis()
+                + " "
+                + fault.resolve(NODES, List.of(leader)).text())
         .toList();
   }
 
@@ -239,13 +238,12 @@ final class ScheduleParserTest {
               10_000);
       drawn
           .faults()
-          .forEach(
-              fault ->
-                  text.append(
-                      FaultSchedule.line(
-                          fault.startMillis(),
-                          fault.endMillis(),
-                          fault.resolve(NODES, List.of("n2")))));
+          .forEach(fault ->
+              text.append(
+                  FaultSchedule.line(
+                      fault.startMillis(),
+                      fault.endMillis(),
+                      fault.resolve(NODES, List.of("n2")))));
       FaultSchedule read = FaultSchedule.parse(text.toString(), 10_000);
       assertThat(faults(read, "n4")).as("seed " + seed).isEqualTo(faults(drawn, "n2"));
       assertThat(read.kinds()).isEqualTo(drawn.kinds());

@@ -36,11 +36,10 @@ final class SerialDrawTest {
           .containsAll(FaultKind.DISK.traits().shapes())
           .contains("torn", "some", "drift");
       assertThat(faults)
-          .anyMatch(
-              fault ->
-                  fault instanceof ClockSkewFault skew
-                      && skew.settings().values().stream()
-                          .allMatch(it -> -3_000 <= it.offsetMillis() && it.offsetMillis() < 0));
+          .anyMatch(fault ->
+              fault instanceof ClockSkewFault skew
+                  && skew.settings().values().stream()
+                      .allMatch(it -> -3_000 <= it.offsetMillis() && it.offsetMillis() < 0));
     }
   }
 

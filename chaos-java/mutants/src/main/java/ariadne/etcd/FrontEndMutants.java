@@ -78,12 +78,11 @@ public final class FrontEndMutants {
           @Override
           public CompletableFuture<WatchEvents> next(WatchQuery query) {
             return super.next(query)
-                .thenApply(
-                    found ->
-                        found.events().size() < 2
-                            ? found
-                            : new WatchEvents(
-                                found.events(), found.nextRevision() + 1, found.revision(), 0));
+                .thenApply(found ->
+                    found.events().size() < 2
+                        ? found
+                        : new WatchEvents(
+                            found.events(), found.nextRevision() + 1, found.revision(), 0));
           }
         };
       }

@@ -91,12 +91,10 @@ enum Mutant {
       "a promise is sent before its fsync",
       LabResult.NEEDS_POWER_CUT,
       // A promise seldom comes alone. Records that need no fsync must not cause one.
-      MutantFactory.disk(
-          chain ->
-              new NotForcedDisk(
-                  chain,
-                  record ->
-                      record instanceof LogRecord.BallotPromised || !record.requiresForce()))),
+      MutantFactory.disk(chain ->
+          new NotForcedDisk(
+              chain,
+              record -> record instanceof LogRecord.BallotPromised || !record.requiresForce()))),
   ACCEPT_NOT_FORCED(
       "a block is accepted before its fsync",
       "NATS 2.12.1",
@@ -176,34 +174,31 @@ enum Mutant {
   REOPENED_SESSION(
       "a late copy of a session's first write opens the ended session again",
       LabResult.TOO_RARE,
-      MutantFactory.store(
-          (limits, first) ->
-              new Store(limits, first) {
-                @Override
-                protected boolean mayOpen(Position at, Transaction request) {
-                  return request.opening() != null;
-                }
-              })),
+      MutantFactory.store((limits, first) ->
+          new Store(limits, first) {
+            @Override
+            protected boolean mayOpen(Position at, Transaction request) {
+              return request.opening() != null;
+            }
+          })),
   LATE_COPIES(
       "a copy of a write enters the chain after its result was forgotten",
       LabResult.BY_CHANCE,
-      MutantFactory.store(
-          (limits, first) ->
-              new Store(limits, first) {
-                @Override
-                public boolean isLate(OperationId id) {
-                  return false;
-                }
-              })),
+      MutantFactory.store((limits, first) ->
+          new Store(limits, first) {
+            @Override
+            public boolean isLate(OperationId id) {
+              return false;
+            }
+          })),
   SESSIONS_UNSHARED(
       "one client can end the sessions of all others",
       LabResult.TOO_RARE,
-      MutantFactory.store(
-          (limits, first) ->
-              new Store(
-                  new SessionLimits(
-                      limits.maxOutstanding(), limits.maxSessions(), limits.maxResults(), 1),
-                  first))),
+      MutantFactory.store((limits, first) ->
+          new Store(
+              new SessionLimits(
+                  limits.maxOutstanding(), limits.maxSessions(), limits.maxResults(), 1),
+              first))),
   SESSIONLESS_SNAPSHOT(
       "snapshots lack the sessions",
       LabResult.NEEDS_SNAPSHOTS,
@@ -300,14 +295,13 @@ enum Mutant {
   WRITES_WITHOUT_ROOM(
       "a node writes to a full disk without a check",
       LabResult.NEEDS_FULL_DISK,
-      MutantFactory.disk(
-          chain ->
-              new ChainDisk(chain) {
-                @Override
-                public boolean hasRoom(List<LogRecord> records) {
-                  return true;
-                }
-              })),
+      MutantFactory.disk(chain ->
+          new ChainDisk(chain) {
+            @Override
+            public boolean hasRoom(List<LogRecord> records) {
+              return true;
+            }
+          })),
   PLACE_OUTLIVES_CALL(
       "a call for a lock that was cancelled or failed keeps its place",
       LabResult.NEEDS_ETCD,

@@ -226,17 +226,16 @@ final class MutantFactory {
 
   /** A node whose disk was full once never writes again. */
   static NodeFactory waitsForEver() {
-    return disk(
-        chain ->
-            new ChainDisk(chain) {
-              private boolean full;
+    return disk(chain ->
+        new ChainDisk(chain) {
+          private boolean full;
 
-              @Override
-              public boolean hasRoom(List<LogRecord> records) {
-                full |= !super.hasRoom(records);
-                return !full;
-              }
-            });
+          @Override
+          public boolean hasRoom(List<LogRecord> records) {
+            full |= !super.hasRoom(records);
+            return !full;
+          }
+        });
   }
 
   /** Damaged nodes truncate a block that each of them may have lost. */

@@ -55,14 +55,13 @@ public final class PortlessServices {
   private void updateStatus() {
     nodes
         .status()
-        .thenAccept(
-            status -> {
-              headers.setTerm(status.term());
-              nodes.updateMembers(status.epoch());
-              if (status.leader() != 0) {
-                nodes.all().preferFirstEndpoint();
-              }
-            });
+        .thenAccept(status -> {
+          headers.setTerm(status.term());
+          nodes.updateMembers(status.epoch());
+          if (status.leader() != 0) {
+            nodes.all().preferFirstEndpoint();
+          }
+        });
   }
 
   /** Runs the part of a call that a server runs when a message has come. */

@@ -58,14 +58,13 @@ public final class BatchReport {
     violations.sort(Comparator.comparingLong(RunOutcome::seed));
     violations.stream()
         .limit(SHOWN_VIOLATIONS)
-        .forEach(
-            outcome -> {
-              out.println("VIOLATION  " + outcome.violation().getMessage());
-              out.println("  replay:  ./ariadne sim " + again.apply(outcome) + " --trace");
-              if (!outcome.schedule().isEmpty()) {
-                out.println("  shrink:  ./ariadne sim --shrink " + outcome.schedule());
-              }
-            });
+        .forEach(outcome -> {
+          out.println("VIOLATION  " + outcome.violation().getMessage());
+          out.println("  replay:  ./ariadne sim " + again.apply(outcome) + " --trace");
+          if (!outcome.schedule().isEmpty()) {
+            out.println("  shrink:  ./ariadne sim --shrink " + outcome.schedule());
+          }
+        });
     if (violations.size() > SHOWN_VIOLATIONS) {
       out.println("... and " + (violations.size() - SHOWN_VIOLATIONS) + " more");
     }

@@ -43,13 +43,12 @@ public final class SimulationBatch {
     try (ExecutorService pool = Executors.newFixedThreadPool(jobs)) {
       for (int job = 0; job < jobs; job++) {
         threads.add(
-            pool.submit(
-                () -> {
-                  for (long i = next.getAndIncrement(); i < seeds; i = next.getAndIncrement()) {
-                    report.add(outcome(from + i));
-                    progress.accept(report);
-                  }
-                }));
+            pool.submit(() -> {
+              for (long i = next.getAndIncrement(); i < seeds; i = next.getAndIncrement()) {
+                report.add(outcome(from + i));
+                progress.accept(report);
+              }
+            }));
       }
       for (Future<?> thread : threads) {
         thread.get();

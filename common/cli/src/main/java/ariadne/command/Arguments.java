@@ -47,12 +47,11 @@ public final class Arguments {
         command = command.subcommands().get(word).getCommandSpec();
       } else {
         intendedOption(word, command)
-            .map(
-                name ->
-                    ShellQuotes.quote(word.replaceFirst("(?s)=.*", ""))
-                        + " begins with a typographic dash, so it is no option; if you meant one,"
-                        + " write "
-                        + name)
+            .map(name ->
+                ShellQuotes.quote(word.replaceFirst("(?s)=.*", ""))
+                    + " begins with a typographic dash, so it is no option; if you meant one,"
+                    + " write "
+                    + name)
             .ifPresent(warnings::add);
       }
     }

@@ -79,9 +79,8 @@ public final class Main {
             .toList();
     // Picocli takes longer to read all commands than most commands run.
     return all.stream()
-        .filter(
-            command ->
-                args.length > 0 && command.getAnnotation(Command.class).name().equals(args[0]))
+        .filter(command ->
+            args.length > 0 && command.getAnnotation(Command.class).name().equals(args[0]))
         .findFirst()
         .<List<Class<? extends Subcommand>>>map(List::of)
         .orElse(all);
@@ -99,16 +98,14 @@ public final class Main {
   private static int run(CommandLine commandLine, String... args) {
     commandLine.setCaseInsensitiveEnumValuesAllowed(true);
     commandLine.setExpandAtFiles(false); // An argument @x is a plain text, not a file of arguments.
-    commandLine.setParameterExceptionHandler(
-        (e, arguments) -> {
-          printError(e.getCommandLine(), Arguments.errorMessage(e));
-          return BAD_INPUT;
-        });
-    commandLine.setExecutionExceptionHandler(
-        (e, command, result) -> {
-          printError(command, message(e));
-          return e instanceof BadInput ? BAD_INPUT : FAILED;
-        });
+    commandLine.setParameterExceptionHandler((e, arguments) -> {
+      printError(e.getCommandLine(), Arguments.errorMessage(e));
+      return BAD_INPUT;
+    });
+    commandLine.setExecutionExceptionHandler((e, command, result) -> {
+      printError(command, message(e));
+      return e instanceof BadInput ? BAD_INPUT : FAILED;
+    });
     try {
       String[] words = withoutSecrets(commandLine, args);
       Arguments.requireReadable(words);

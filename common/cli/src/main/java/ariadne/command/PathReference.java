@@ -22,11 +22,10 @@ public record PathReference(String name, Path directory) {
     boolean isCommand = SecretSyntax.of(option, value) == SecretSyntax.COMMAND;
     return Pattern.compile(name, Pattern.LITERAL)
         .matcher(value)
-        .replaceAll(
-            it -> {
-              char quote = ShellText.openQuote(value.substring(0, it.start()));
-              return Matcher.quoteReplacement(isCommand ? escaped(quote) : directory.toString());
-            });
+        .replaceAll(it -> {
+          char quote = ShellText.openQuote(value.substring(0, it.start()));
+          return Matcher.quoteReplacement(isCommand ? escaped(quote) : directory.toString());
+        });
   }
 
   /** The inverse of {@link #expand}. The path of a request names no file, and stays as it is. */

@@ -166,10 +166,8 @@ final class SecretFinder {
     return PAIRS.stream()
         .flatMap(pair -> pair.matcher(text).results())
         .filter(it -> it.group(1).isEmpty() || SecretNames.isSecret(it.group(1), it.group(2)))
-        .map(
-            it ->
-                new SecretPlace(
-                    it.start(2), it.end(2), it.group(1).isEmpty() ? PASSWORD : it.group(1)))
+        .map(it ->
+            new SecretPlace(it.start(2), it.end(2), it.group(1).isEmpty() ? PASSWORD : it.group(1)))
         .toList();
   }
 

@@ -84,11 +84,10 @@ record SecretMask(List<SecretForm> forms) {
     return Stream.of(
             value, decoded, decoded.replace('+', ' '), value.replace("\\", ""), login(value))
         .distinct()
-        .flatMap(
-            plain ->
-                Stream.concat(
-                    encoded(plain, secret.lead),
-                    DELIMITERS.splitAsStream(plain).filter(it -> it.length() >= MIN_PIECE_CHARS)))
+        .flatMap(plain ->
+            Stream.concat(
+                encoded(plain, secret.lead),
+                DELIMITERS.splitAsStream(plain).filter(it -> it.length() >= MIN_PIECE_CHARS)))
         .flatMap(text -> Stream.of(text, bytes(text))); // Files are read a byte at a time.
   }
 

@@ -95,24 +95,23 @@ public final class ShellQuotes {
   private static String escaped(String text, Charset charset) {
     StringBuilder quoted = new StringBuilder("$'");
     text.codePoints()
-        .forEach(
-            each -> {
-              switch (each) {
-                case '\n' -> quoted.append("\\n");
-                case '\r' -> quoted.append("\\r");
-                case '\t' -> quoted.append("\\t");
-                case '\'', '\\' -> quoted.append('\\').append((char) each);
-                default -> {
-                  if (isControl(each) || each > 0x7f && charset != StandardCharsets.UTF_8) {
-                    for (byte part : Character.toString(each).getBytes(charset)) {
-                      quoted.append("\\x").append(HexFormat.of().toHexDigits(part));
-                    }
-                  } else {
-                    quoted.appendCodePoint(each);
-                  }
+        .forEach(each -> {
+          switch (each) {
+            case '\n' -> quoted.append("\\n");
+            case '\r' -> quoted.append("\\r");
+            case '\t' -> quoted.append("\\t");
+            case '\'', '\\' -> quoted.append('\\').append((char) each);
+            default -> {
+              if (isControl(each) || each > 0x7f && charset != StandardCharsets.UTF_8) {
+                for (byte part : Character.toString(each).getBytes(charset)) {
+                  quoted.append("\\x").append(HexFormat.of().toHexDigits(part));
                 }
+              } else {
+                quoted.appendCodePoint(each);
               }
-            });
+            }
+          }
+        });
     return quoted.append('\'').toString();
   }
 }

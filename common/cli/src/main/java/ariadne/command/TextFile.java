@@ -112,23 +112,20 @@ public final class TextFile {
     } catch (IOException | IllegalArgumentException e) {
       throw unreadable(file, what, e.getMessage());
     }
-    properties.replaceAll(
-        (name, value) -> {
-          String text =
-              (patterns.test(name.toString()) ? escaped.getOrDefault(name, value) : value)
-                  .toString();
-          Matcher comment = TRAILING_COMMENT.matcher(text);
-          if (!comment.find()) {
-            return text;
-          } else if (!wholeValues.test(name.toString(), text)) {
-            return text.substring(0, comment.start());
-          }
-          // The value may be a secret.
-          warnings.accept(
-              "%s: the value of %s includes a #; a comment needs its own line"
-                  .formatted(file, name));
-          return text;
-        });
+    properties.replaceAll((name, value) -> {
+      String text =
+          (patterns.test(name.toString()) ? escaped.getOrDefault(name, value) : value).toString();
+      Matcher comment = TRAILING_COMMENT.matcher(text);
+      if (!comment.find()) {
+        return text;
+      } else if (!wholeValues.test(name.toString(), text)) {
+        return text.substring(0, comment.start());
+      }
+      // The value may be a secret.
+      warnings.accept(
+          "%s: the value of %s includes a #; a comment needs its own line".formatted(file, name));
+      return text;
+    });
     return properties;
   }
 }

@@ -17,12 +17,11 @@ final class ShellQuotesTest {
     for (int seed = 0; seed < 2000; seed++) {
       Random random = new Random(seed);
       List<String> words =
-          Stream.generate(
-                  () ->
-                      random
-                          .ints(random.nextInt(6), 0, LETTERS.length())
-                          .mapToObj(i -> LETTERS.substring(i, i + 1))
-                          .collect(Collectors.joining()))
+          Stream.generate(() ->
+                  random
+                      .ints(random.nextInt(6), 0, LETTERS.length())
+                      .mapToObj(i -> LETTERS.substring(i, i + 1))
+                      .collect(Collectors.joining()))
               .limit(seed % 5)
               .toList();
       assertThat(ShellQuotes.split(ShellQuotes.words(words))).as("seed %d", seed).isEqualTo(words);

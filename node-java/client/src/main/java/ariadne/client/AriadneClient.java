@@ -96,20 +96,18 @@ public final class AriadneClient implements Closeable {
         PendingOperation.write(command, AriadneClient::executed);
     operation.holdsResult = true;
     protocol.submit(operation);
-    return operation.future.thenCompose(
-        outcome -> {
-          if (!(outcome instanceof Outcome.Ok<ExecutedRequest> ok)) {
-            return CompletableFuture.completedFuture(outcome.withoutResult());
-          }
-          return poll.ask(
-                  new ClientRequest.Attest(ok.id().orElseThrow()), ClientResponse.Attestation.class)
-              .thenApply(
-                  signatures -> {
-                    loop.execute(() -> protocol.release(operation));
-                    return new Outcome.Ok<>(
-                        ReceiptAssembly.receipt(write, ok.value(), signatures), ok.node(), ok.id());
-                  });
-        });
+    return operation.future.thenCompose(outcome -> {
+      if (!(outcome instanceof Outcome.Ok<ExecutedRequest> ok)) {
+        return CompletableFuture.completedFuture(outcome.withoutResult());
+      }
+      return poll.ask(
+              new ClientRequest.Attest(ok.id().orElseThrow()), ClientResponse.Attestation.class)
+          .thenApply(signatures -> {
+            loop.execute(() -> protocol.release(operation));
+            return new Outcome.Ok<>(
+                ReceiptAssembly.receipt(write, ok.value(), signatures), ok.node(), ok.id());
+          });
+    });
   }
 
   /** Asks each member for the public key of its receipts. It fails unless a quorum responds. */
@@ -323,12 +321,11 @@ public final class AriadneClient implements Closeable {
   /** Closes the connections. Outstanding operations end as failed or indeterminate. */
   @Override
   public void close() {
-    loop.execute(
-        () -> {
-          protocol.close("the client is closed");
-          poll.close("the client is closed");
-          onClosed.run();
-        });
+    loop.execute(() -> {
+      protocol.close("the client is closed");
+      poll.close("the client is closed");
+      onClosed.run();
+    });
   }
 
   /** Executes a command that changes the state. */

@@ -93,12 +93,11 @@ public final class ClientNetwork implements Closeable {
   /** A client that opens connections and its session when it needs them. */
   public AriadneClient client(ClientSettings settings) {
     AriadneClient client = loop.client(settings);
-    execute(
-        () -> {
-          if (ended) {
-            loop.close(CLOSED);
-          }
-        });
+    execute(() -> {
+      if (ended) {
+        loop.close(CLOSED);
+      }
+    });
     return client;
   }
 

@@ -17,17 +17,15 @@ public final class MemberEndpoints {
     Map<Member, Endpoint> endpoints = new LinkedHashMap<>();
     members
         .addresses()
-        .forEach(
-            (member, address) ->
-                known.stream()
-                    .filter(endpoint -> endpoint.name().equals(member.name()))
-                    .findFirst()
-                    .or(
-                        () ->
-                            address.isEmpty()
-                                ? Optional.empty()
-                                : Optional.of(Endpoint.parse(member.name(), address)))
-                    .ifPresent(endpoint -> endpoints.put(member, endpoint)));
+        .forEach((member, address) ->
+            known.stream()
+                .filter(endpoint -> endpoint.name().equals(member.name()))
+                .findFirst()
+                .or(() ->
+                    address.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(Endpoint.parse(member.name(), address)))
+                .ifPresent(endpoint -> endpoints.put(member, endpoint)));
     return endpoints;
   }
 }

@@ -76,11 +76,10 @@ final class MemberPoll {
               return round(endpoints, once, request, type, result)
                   .thenComposeAsync(
                       done -> round(endpoints, retryPolicy(request), request, type, result), loop)
-                  .thenApply(
-                      done ->
-                          result.hasQuorum()
-                              ? new Outcome.Ok<>(result, ok.node(), Optional.empty())
-                              : noQuorum(result));
+                  .thenApply(done ->
+                      result.hasQuorum()
+                          ? new Outcome.Ok<>(result, ok.node(), Optional.empty())
+                          : noQuorum(result));
             },
             loop);
   }
@@ -110,15 +109,14 @@ final class MemberPoll {
     }
     for (Member member : List.copyOf(pending)) {
       askMember(policy.withEndpoint(endpoints.get(member)), request, type)
-          .thenAccept(
-              outcome -> {
-                addOutcome(result, member, outcome);
-                pending.remove(member);
-                if (pending.isEmpty()
-                    || (quorumSuffices && result.hasQuorum() && failing.containsAll(pending))) {
-                  done.complete(null);
-                }
-              });
+          .thenAccept(outcome -> {
+            addOutcome(result, member, outcome);
+            pending.remove(member);
+            if (pending.isEmpty()
+                || (quorumSuffices && result.hasQuorum() && failing.containsAll(pending))) {
+              done.complete(null);
+            }
+          });
     }
     return done;
   }

@@ -41,13 +41,12 @@ public record Txn(List<Compare> comparisons, List<TxnOperation> then, List<TxnOp
   /** The first {@link ExecutionRules} under which a node may take it. */
   public int rules() {
     return Stream.concat(then.stream(), otherwise.stream())
-        .mapToInt(
-            operation ->
-                switch (operation) {
-                  case TxnOperation.KeyPut put -> put.lease() == -1 ? 2 : 1;
-                  case Txn nested -> nested.rules();
-                  default -> 1;
-                })
+        .mapToInt(operation ->
+            switch (operation) {
+              case TxnOperation.KeyPut put -> put.lease() == -1 ? 2 : 1;
+              case Txn nested -> nested.rules();
+              default -> 1;
+            })
         .max()
         .orElse(1);
   }
@@ -67,13 +66,12 @@ public record Txn(List<Compare> comparisons, List<TxnOperation> then, List<TxnOp
     return Stream.concat(
         comparisons.stream().map(Compare::keys),
         Stream.concat(then.stream(), otherwise.stream())
-            .flatMap(
-                operation ->
-                    switch (operation) {
-                      case RangeRead read -> Stream.of(read.keys());
-                      case TxnOperation.KeyPut put -> Stream.of(KeyRange.of(put.key()));
-                      case TxnOperation.RangeDelete delete -> Stream.of(delete.keys());
-                      case Txn nested -> nested.ranges();
-                    }));
+            .flatMap(operation ->
+                switch (operation) {
+                  case RangeRead read -> Stream.of(read.keys());
+                  case TxnOperation.KeyPut put -> Stream.of(KeyRange.of(put.key()));
+                  case TxnOperation.RangeDelete delete -> Stream.of(delete.keys());
+                  case Txn nested -> nested.ranges();
+                }));
   }
 }

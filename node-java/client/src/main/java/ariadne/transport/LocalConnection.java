@@ -45,13 +45,12 @@ public final class LocalConnection implements Connection {
     LocalConnection there = new LocalConnection("from this process", server, tasks, nanoClock);
     here.other = there;
     there.other = here;
-    tasks.execute(
-        () -> {
-          server.onAccepted(there);
-          if (!here.closed) {
-            client.onConnected(here);
-          }
-        });
+    tasks.execute(() -> {
+      server.onAccepted(there);
+      if (!here.closed) {
+        client.onConnected(here);
+      }
+    });
     return here;
   }
 
@@ -114,11 +113,10 @@ public final class LocalConnection implements Connection {
     }
     closed = true;
     received.clear();
-    tasks.execute(
-        () -> {
-          handler.onClosed(this, reason);
-          other.close("closed by the other side");
-        });
+    tasks.execute(() -> {
+      handler.onClosed(this, reason);
+      other.close("closed by the other side");
+    });
   }
 
   /** What was sent arrives first, since tasks run in their order. */

@@ -123,16 +123,15 @@ public final class PeerConnections implements ConnectionHandler {
         }
       }
     }
-    addresses.forEach(
-        (node, address) ->
-            links.computeIfAbsent(
-                node,
-                id -> {
-                  PeerLink link = new PeerLink(id, address);
-                  link.backoffMillis = settings.backoffMinMillis();
-                  link.dialAfterNanos = nowNanos;
-                  return link;
-                }));
+    addresses.forEach((node, address) ->
+        links.computeIfAbsent(
+            node,
+            id -> {
+              PeerLink link = new PeerLink(id, address);
+              link.backoffMillis = settings.backoffMinMillis();
+              link.dialAfterNanos = nowNanos;
+              return link;
+            }));
   }
 
   /**

@@ -161,13 +161,12 @@ public abstract class QueuedConnection implements Connection {
       told = reason + " (and closing it failed: " + e.getMessage() + ")";
     }
     String why = told;
-    pending.tell(
-        () -> {
-          if (closedOverLimit) {
-            handler.onOverLimit(this, why);
-          }
-          handler.onClosed(this, why);
-        });
+    pending.tell(() -> {
+      if (closedOverLimit) {
+        handler.onOverLimit(this, why);
+      }
+      handler.onClosed(this, why);
+    });
   }
 
   /** Closes it without telling its handler. */

@@ -247,9 +247,8 @@ public final class FrameCodec {
       case ClientRequest.BlocksByHash a -> {
         out.u8(BLOCKS_BY_HASH).i64(requestId).i32(a.maxBytes()).i32(a.wanted().size());
         a.wanted()
-            .forEach(
-                range ->
-                    BlockCodec.writeHash(out.i64(range.height()), range.hash()).i64(range.from()));
+            .forEach(range ->
+                BlockCodec.writeHash(out.i64(range.height()), range.hash()).i64(range.from()));
       }
       case ClientRequest.Attest a ->
           out.u8(ATTEST).i64(requestId).i64(a.id().session()).i64(a.id().sequence());

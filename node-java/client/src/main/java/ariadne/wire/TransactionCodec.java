@@ -75,10 +75,9 @@ public final class TransactionCodec {
     Command command = transaction.command();
     limits
         .violation(command)
-        .ifPresent(
-            violation -> {
-              throw new IllegalArgumentException(violation);
-            });
+        .ifPresent(violation -> {
+          throw new IllegalArgumentException(violation);
+        });
     String violation = contradiction(transaction);
     if (violation != null) {
       throw new IllegalArgumentException(violation);

@@ -77,11 +77,10 @@ class SessionResultsTest {
 
   private void allSame() {
     List<ExecutedRequest> all = new ArrayList<>();
-    results.forEach(
-        (executed, of) -> {
-          assertThat(executed).isSameAs(model.get(of));
-          all.add(executed);
-        });
+    results.forEach((executed, of) -> {
+      assertThat(executed).isSameAs(model.get(of));
+      all.add(executed);
+    });
     assertThat(all).hasSize(model.size());
   }
 }

@@ -295,9 +295,8 @@ class TransactionCodecTest {
         .isEqualTo(new Transaction(7, 1, 1, put, new SessionOpening(8, 5)));
     assertThat(TransactionCodec.opensSession(codec.encode(new Transaction(7, 1, 1, put))))
         .isFalse();
-    assertThatThrownBy(
-            () ->
-                codec.encode(new Transaction(7, 2, 1, new Command.Close(7), new SessionOpening(8))))
+    assertThatThrownBy(() ->
+            codec.encode(new Transaction(7, 2, 1, new Command.Close(7), new SessionOpening(8))))
         .isInstanceOf(IllegalArgumentException.class);
   }
 

@@ -124,20 +124,18 @@ final class ClusterNodes {
   CompletableFuture<NodeStatus> status(Endpoint node) {
     return client(node)
         .status()
-        .thenApply(
-            outcome ->
-                outcome instanceof Outcome.Ok<ClientResponse.StatusReport> ok
-                    ? NodeStatus.of(ok.value())
-                    : NodeStatus.UNKNOWN);
+        .thenApply(outcome ->
+            outcome instanceof Outcome.Ok<ClientResponse.StatusReport> ok
+                ? NodeStatus.of(ok.value())
+                : NodeStatus.UNKNOWN);
   }
 
   private CompletableFuture<ClientResponse.StatusReport> freshReport(Endpoint node) {
     return HistoryReplication.freshStatus(client(node))
-        .thenApply(
-            outcome ->
-                outcome instanceof Outcome.Ok<ClientResponse.StatusReport> ok
-                    ? ok.value()
-                    : ClientResponse.StatusReport.EMPTY);
+        .thenApply(outcome ->
+            outcome instanceof Outcome.Ok<ClientResponse.StatusReport> ok
+                ? ok.value()
+                : ClientResponse.StatusReport.EMPTY);
   }
 
   /** The blocks that the voting members report. */
@@ -146,10 +144,9 @@ final class ClusterNodes {
     return CompletableFuture.allOf(
             members.stream()
                 .filter(member -> member.learner() == null)
-                .map(
-                    member ->
-                        freshReport(member.endpoint())
-                            .thenAccept(report -> states.put(member.name(), report)))
+                .map(member ->
+                    freshReport(member.endpoint())
+                        .thenAccept(report -> states.put(member.name(), report)))
                 .toArray(CompletableFuture[]::new))
         .thenApply(done -> new HistoryReplication(states));
   }
@@ -157,13 +154,12 @@ final class ClusterNodes {
   /** The status of each member that answers. */
   CompletableFuture<List<NodeStatus>> statuses() {
     return members()
-        .thenCompose(
-            members -> {
-              List<CompletableFuture<NodeStatus>> asked =
-                  members.stream().map(member -> status(member.endpoint())).toList();
-              return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
-                  .thenApply(done -> asked.stream().map(CompletableFuture::join).toList());
-            })
+        .thenCompose(members -> {
+          List<CompletableFuture<NodeStatus>> asked =
+              members.stream().map(member -> status(member.endpoint())).toList();
+          return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
+              .thenApply(done -> asked.stream().map(CompletableFuture::join).toList());
+        })
         .thenApply(all -> all.stream().filter(status -> status != NodeStatus.UNKNOWN).toList());
   }
 
@@ -185,11 +181,10 @@ final class ClusterNodes {
     return all()
         .members()
         .completeOnTimeout(null, SOON_MILLIS, TimeUnit.MILLISECONDS)
-        .thenCompose(
-            outcome ->
-                outcome instanceof Outcome.Ok<ClientResponse.MemberList> ok
-                    ? CompletableFuture.completedFuture(ok.value())
-                    : node.knownMembers())
+        .thenCompose(outcome ->
+            outcome instanceof Outcome.Ok<ClientResponse.MemberList> ok
+                ? CompletableFuture.completedFuture(ok.value())
+                : node.knownMembers())
         .thenApply(ClusterNodes::members);
   }
 
@@ -202,11 +197,10 @@ final class ClusterNodes {
   /** Asks the members that have not said yet where they serve clients, or all of them. */
   void learnUrls(boolean all) {
     node.knownMembers()
-        .thenAccept(
-            list ->
-                members(list).stream()
-                    .filter(member -> all || !urls.knows(member.id()))
-                    .forEach(this::advertised));
+        .thenAccept(list ->
+            members(list).stream()
+                .filter(member -> all || !urls.knows(member.id()))
+                .forEach(this::advertised));
   }
 
   private static List<ClusterMember> members(ClientResponse.MemberList list) {
@@ -233,20 +227,19 @@ final class ClusterNodes {
     if (epoch > knownEpoch) {
       all()
           .members()
-          .thenAccept(
-              outcome -> {
-                if (outcome instanceof Outcome.Ok<ClientResponse.MemberList> ok) {
-                  List<Endpoint> endpoints =
-                      withSelf(
-                          members(ok.value()).stream()
-                              .filter(member -> member.learner() == null)
-                              .map(ClusterMember::endpoint));
-                  all.setEndpoints(endpoints);
-                  leader.setEndpoints(endpoints);
-                  patient.setEndpoints(endpoints);
-                  knownEpoch = ok.value().current().epoch();
-                }
-              });
+          .thenAccept(outcome -> {
+            if (outcome instanceof Outcome.Ok<ClientResponse.MemberList> ok) {
+              List<Endpoint> endpoints =
+                  withSelf(
+                      members(ok.value()).stream()
+                          .filter(member -> member.learner() == null)
+                          .map(ClusterMember::endpoint));
+              all.setEndpoints(endpoints);
+              leader.setEndpoints(endpoints);
+              patient.setEndpoints(endpoints);
+              knownEpoch = ok.value().current().epoch();
+            }
+          });
     }
     return knownEpoch >= 0;
   }

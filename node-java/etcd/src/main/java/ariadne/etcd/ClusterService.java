@@ -62,16 +62,14 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
   private CompletableFuture<EtcdApi.Member> describe(ClusterMember member) {
     return nodes
         .advertised(member)
-        .thenApply(
-            said ->
-                EtcdApi.Member.newBuilder()
-                    .setID(headers.memberId(member.id()))
-                    .setName(
-                        MemberNames.shown(said.id() == member.id() ? said.name() : member.name()))
-                    .addPeerURLs(peerScheme + "://" + member.endpoint().address())
-                    .addAllClientURLs(said.clientUrls())
-                    .setIsLearner(member.learner() != null && member.learner().awaitsPromotion())
-                    .build());
+        .thenApply(said ->
+            EtcdApi.Member.newBuilder()
+                .setID(headers.memberId(member.id()))
+                .setName(MemberNames.shown(said.id() == member.id() ? said.name() : member.name()))
+                .addPeerURLs(peerScheme + "://" + member.endpoint().address())
+                .addAllClientURLs(said.clientUrls())
+                .setIsLearner(member.learner() != null && member.learner().awaitsPromotion())
+                .build());
   }
 
   @Override
@@ -81,12 +79,11 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
         () ->
             (request.getLinearizable() ? nodes.members() : nodes.knownMembers())
                 .thenCompose(this::describe)
-                .thenApply(
-                    members ->
-                        MemberListResponse.newBuilder()
-                            .setHeader(headers.of(0))
-                            .addAllMembers(members)
-                            .build()));
+                .thenApply(members ->
+                    MemberListResponse.newBuilder()
+                        .setHeader(headers.of(0))
+                        .addAllMembers(members)
+                        .build()));
   }
 
   @Override
@@ -148,19 +145,16 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
         response,
         () ->
             member(request.getID())
-                .thenCompose(
-                    member ->
-                        member.learner() == null
-                            ? remove(member.name())
-                            : change(
-                                MemberChangeKind.REMOVE_LEARNER, "", member.learner().address()))
+                .thenCompose(member ->
+                    member.learner() == null
+                        ? remove(member.name())
+                        : change(MemberChangeKind.REMOVE_LEARNER, "", member.learner().address()))
                 .thenCompose(done -> members())
-                .thenApply(
-                    members ->
-                        MemberRemoveResponse.newBuilder()
-                            .setHeader(headers.of(0))
-                            .addAllMembers(members)
-                            .build()));
+                .thenApply(members ->
+                    MemberRemoveResponse.newBuilder()
+                        .setHeader(headers.of(0))
+                        .addAllMembers(members)
+                        .build()));
   }
 
   private CompletableFuture<ClientResponse.Executed> remove(String name) {
@@ -190,12 +184,11 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
   private CompletableFuture<ClusterMember> member(long id) {
     return nodes
         .members()
-        .thenApply(
-            members ->
-                members.stream()
-                    .filter(member -> headers.memberId(member.id()) == id)
-                    .findFirst()
-                    .orElseThrow(EtcdError.MEMBER_NOT_FOUND::exception));
+        .thenApply(members ->
+            members.stream()
+                .filter(member -> headers.memberId(member.id()) == id)
+                .findFirst()
+                .orElseThrow(EtcdError.MEMBER_NOT_FOUND::exception));
   }
 
   private CompletableFuture<ClientResponse.Executed> change(
@@ -231,12 +224,11 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
           return member(request.getID())
               .thenCompose(member -> move(member, address))
               .thenCompose(done -> members())
-              .thenApply(
-                  members ->
-                      MemberUpdateResponse.newBuilder()
-                          .setHeader(headers.of(0))
-                          .addAllMembers(members)
-                          .build());
+              .thenApply(members ->
+                  MemberUpdateResponse.newBuilder()
+                      .setHeader(headers.of(0))
+                      .addAllMembers(members)
+                      .build());
         });
   }
 
@@ -248,11 +240,10 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
     }
     return nodes
         .members()
-        .thenCompose(
-            members -> {
-              requireUnused(members, address);
-              return change(MemberChangeKind.MOVE, member.name(), address);
-            });
+        .thenCompose(members -> {
+          requireUnused(members, address);
+          return change(MemberChangeKind.MOVE, member.name(), address);
+        });
   }
 
   @Override
@@ -264,12 +255,11 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
             member(request.getID())
                 .thenCompose(this::promote)
                 .thenCompose(done -> members())
-                .thenApply(
-                    members ->
-                        MemberPromoteResponse.newBuilder()
-                            .setHeader(headers.of(0))
-                            .addAllMembers(members)
-                            .build()));
+                .thenApply(members ->
+                    MemberPromoteResponse.newBuilder()
+                        .setHeader(headers.of(0))
+                        .addAllMembers(members)
+                        .build()));
   }
 
   private CompletableFuture<ClientResponse.Executed> promote(ClusterMember member) {
@@ -278,12 +268,11 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
     }
     return nodes
         .status(member.endpoint())
-        .thenCompose(
-            status -> {
-              if (status.id() != member.id()) {
-                throw EtcdError.LEARNER_NOT_READY.exception();
-              }
-              return change(MemberChangeKind.ADD, status.name(), member.learner().address());
-            });
+        .thenCompose(status -> {
+          if (status.id() != member.id()) {
+            throw EtcdError.LEARNER_NOT_READY.exception();
+          }
+          return change(MemberChangeKind.ADD, status.name(), member.learner().address());
+        });
   }
 }

@@ -39,11 +39,10 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
         () ->
             queue
                 .leaseOrNew(request.getLease())
-                .thenCompose(
-                    lease ->
-                        queue
-                            .enter(name, lease, value, call)
-                            .thenApply(leads -> response(request, lease, leads))));
+                .thenCompose(lease ->
+                    queue
+                        .enter(name, lease, value, call)
+                        .thenApply(leads -> response(request, lease, leads))));
   }
 
   private CampaignResponse response(CampaignRequest request, long lease, Place leads) {
@@ -70,15 +69,12 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
           Bytes value = ApiMessages.bytes(request.getValue());
           return queue
               .update(leads, request.getLeader().getLease(), value)
-              .thenApply(
-                  now -> {
-                    if (now == null) {
-                      throw failure("election: not leader");
-                    }
-                    return ProclaimResponse.newBuilder()
-                        .setHeader(headers.of(now.revision()))
-                        .build();
-                  });
+              .thenApply(now -> {
+                if (now == null) {
+                  throw failure("election: not leader");
+                }
+                return ProclaimResponse.newBuilder().setHeader(headers.of(now.revision())).build();
+              });
         });
   }
 
@@ -89,9 +85,8 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
         () ->
             queue
                 .leave(place(request.hasLeader(), request.getLeader()))
-                .thenApply(
-                    revision ->
-                        ResignResponse.newBuilder().setHeader(headers.of(revision)).build()));
+                .thenApply(revision ->
+                    ResignResponse.newBuilder().setHeader(headers.of(revision)).build()));
   }
 
   @Override
@@ -100,13 +95,12 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
         response,
         () ->
             owner(ApiMessages.bytes(request.getName()), CallMemory.current())
-                .thenApply(
-                    leader -> {
-                      if (leader.keyValue() == null) {
-                        throw failure("election: no leader");
-                      }
-                      return response(leader);
-                    }));
+                .thenApply(leader -> {
+                  if (leader.keyValue() == null) {
+                    throw failure("election: no leader");
+                  }
+                  return response(leader);
+                }));
   }
 
   /** Tells each leader, and each value that it proclaims. */
@@ -123,13 +117,12 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
   private CompletableFuture<Owner> owner(Bytes name, CallMemory memory) {
     return queue
         .owner(name)
-        .thenCompose(
-            owner -> {
-              long bytes = memory.bytesToBuild(ResultSize.of(owner.keyValue()));
-              return bytes <= CallMemory.SMALL_BYTES
-                  ? CompletableFuture.completedFuture(owner)
-                  : memory.reserve(bytes, true).thenApply(granted -> owner);
-            });
+        .thenCompose(owner -> {
+          long bytes = memory.bytesToBuild(ResultSize.of(owner.keyValue()));
+          return bytes <= CallMemory.SMALL_BYTES
+              ? CompletableFuture.completedFuture(owner)
+              : memory.reserve(bytes, true).thenApply(granted -> owner);
+        });
   }
 
   private void observe(

@@ -36,15 +36,14 @@ public final class EtcdArchiveCommand implements Subcommand {
         Thread.ofPlatform()
             .daemon()
             .name("node")
-            .start(
-                () ->
-                    Main.run(
-                        new EtcdCommand(),
-                        "etcd",
-                        "--data-dir=" + dir.resolve("data"),
-                        "--listen-client-urls=" + clients + "," + secure,
-                        "--auto-tls",
-                        "--listen-peer-urls=" + peers));
+            .start(() ->
+                Main.run(
+                    new EtcdCommand(),
+                    "etcd",
+                    "--data-dir=" + dir.resolve("data"),
+                    "--listen-client-urls=" + clients + "," + secure,
+                    "--auto-tls",
+                    "--listen-peer-urls=" + peers));
     ClassArchiveCommand.deleteAtExit(node, dir);
     HttpRequest put =
         HttpRequest.newBuilder(URI.create(clients + "/v3/kv/put"))

@@ -81,16 +81,15 @@ final class GrpcServer {
     Promise<Void> taken = connection.channel().eventLoop().newPromise();
     accepted
         .eventLoop()
-        .execute(
-            () -> {
-              if (accepted.isOpen()) {
-                accepted.pipeline().fireChannelRead(connection.channel());
-              } else {
-                connection.close();
-              }
-              // After the handlers, which are added there, too.
-              connection.channel().eventLoop().execute(() -> taken.setSuccess(null));
-            });
+        .execute(() -> {
+          if (accepted.isOpen()) {
+            accepted.pipeline().fireChannelRead(connection.channel());
+          } else {
+            connection.close();
+          }
+          // After the handlers, which are added there, too.
+          connection.channel().eventLoop().execute(() -> taken.setSuccess(null));
+        });
     return taken;
   }
 

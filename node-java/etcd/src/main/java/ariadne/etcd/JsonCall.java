@@ -115,9 +115,8 @@ final class JsonCall extends ClientCall.Listener<Message> {
         ? json
         : BYTES
             .matcher(json)
-            .replaceAll(
-                field ->
-                    Matcher.quoteReplacement(LINE_BREAK.matcher(field.group()).replaceAll("")));
+            .replaceAll(field ->
+                Matcher.quoteReplacement(LINE_BREAK.matcher(field.group()).replaceAll("")));
   }
 
   /** Ends the call because its next request is none. */

@@ -80,11 +80,10 @@ class KeyQueue {
     long lease = newLeases.getAsLong();
     return client
         .grantLease(lease, LEASE_SECONDS)
-        .thenApply(
-            outcome -> {
-              Responses.committed(outcome);
-              return lease;
-            });
+        .thenApply(outcome -> {
+          Responses.committed(outcome);
+          return lease;
+        });
   }
 
   /**
@@ -102,17 +101,15 @@ class KeyQueue {
    */
   CompletableFuture<Place> enter(Bytes name, long lease, Bytes value, WaitingCall call) {
     return join(name, lease, value, call)
-        .thenCompose(
-            place -> {
-              call.whenGone(() -> giveUp(place.key, place.revision));
-              return awaitFront(name, place, call)
-                  .whenComplete(
-                      (first, failure) -> {
-                        if (failure != null) {
-                          giveUp(place.key, place.revision);
-                        }
-                      });
-            });
+        .thenCompose(place -> {
+          call.whenGone(() -> giveUp(place.key, place.revision));
+          return awaitFront(name, place, call)
+              .whenComplete((first, failure) -> {
+                if (failure != null) {
+                  giveUp(place.key, place.revision);
+                }
+              });
+        });
   }
 
   /**
@@ -126,30 +123,28 @@ class KeyQueue {
         new Txn(
             List.of(wasCreatedAt(key, 0)), List.of(put), List.of(new RangeRead(KeyRange.of(key))));
     return put(key, add, call)
-        .thenCompose(
-            added -> {
-              if (added.succeeded()) {
-                return CompletableFuture.completedFuture(
-                    new Place(key, added.revision(), added.revision()));
-              }
-              if (call.isGone()) {
-                // The client may have asked again since, and then the place is not for this call.
-                return CompletableFuture.failedFuture(new CancellationException());
-              }
-              KeyValue found = keyValues(added, 0).getFirst();
-              Txn again =
-                  new Txn(
-                      List.of(number(key, CompareTarget.MOD_REVISION, found.modRevision())),
-                      List.of(put),
-                      List.of());
-              return put(key, again, call)
-                  .thenCompose(
-                      done ->
-                          done.succeeded()
-                              ? CompletableFuture.completedFuture(
-                                  new Place(key, found.createRevision(), done.revision()))
-                              : join(name, lease, value, call));
-            });
+        .thenCompose(added -> {
+          if (added.succeeded()) {
+            return CompletableFuture.completedFuture(
+                new Place(key, added.revision(), added.revision()));
+          }
+          if (call.isGone()) {
+            // The client may have asked again since, and then the place is not for this call.
+            return CompletableFuture.failedFuture(new CancellationException());
+          }
+          KeyValue found = keyValues(added, 0).getFirst();
+          Txn again =
+              new Txn(
+                  List.of(number(key, CompareTarget.MOD_REVISION, found.modRevision())),
+                  List.of(put),
+                  List.of());
+          return put(key, again, call)
+              .thenCompose(done ->
+                  done.succeeded()
+                      ? CompletableFuture.completedFuture(
+                          new Place(key, found.createRevision(), done.revision()))
+                      : join(name, lease, value, call));
+        });
   }
 
   /** Puts a place. If it is put after this call has ended, it is given up at once. */
@@ -159,12 +154,11 @@ class KeyQueue {
     call.thread().schedule(() -> inTime.complete(NO_ANSWER), ANSWER_SECONDS, SECONDS);
     return inTime
         .thenApply(outcome -> WholeAnswers.committed(outcome, txn))
-        .whenComplete(
-            (committed, failure) -> {
-              if (failure != null) {
-                done.thenAccept(outcome -> giveUpLate(key, outcome));
-              }
-            });
+        .whenComplete((committed, failure) -> {
+          if (failure != null) {
+            done.thenAccept(outcome -> giveUpLate(key, outcome));
+          }
+        });
   }
 
   private void giveUpLate(Bytes key, Outcome<ExecutedRequest> outcome) {
@@ -208,20 +202,19 @@ class KeyQueue {
             Txn.of(
                 new RangeRead(KeyRange.of(place.key)),
                 places(name, NEWEST_FIRST, place.created - 1)))
-        .thenCompose(
-            state -> {
-              List<KeyValue> own = keyValues(state, 0);
-              List<KeyValue> older = keyValues(state, 1);
-              if (own.isEmpty() || own.getFirst().createRevision() != place.created) {
-                return CompletableFuture.completedFuture(null);
-              } else if (older.isEmpty()) {
-                return CompletableFuture.completedFuture(
-                    new Place(place.key, place.created, state.revision()));
-              }
-              KeyRange next = KeyRange.of(older.getFirst().key());
-              return awaitChange(next, state.revision() + 1, false, call)
-                  .thenCompose(change -> awaitFront(name, place, call));
-            });
+        .thenCompose(state -> {
+          List<KeyValue> own = keyValues(state, 0);
+          List<KeyValue> older = keyValues(state, 1);
+          if (own.isEmpty() || own.getFirst().createRevision() != place.created) {
+            return CompletableFuture.completedFuture(null);
+          } else if (older.isEmpty()) {
+            return CompletableFuture.completedFuture(
+                new Place(place.key, place.created, state.revision()));
+          }
+          KeyRange next = KeyRange.of(older.getFirst().key());
+          return awaitChange(next, state.revision() + 1, false, call)
+              .thenCompose(change -> awaitFront(name, place, call));
+        });
   }
 
   /**
@@ -234,11 +227,10 @@ class KeyQueue {
 
   CompletableFuture<Owner> owner(Bytes name) {
     return execute(Txn.of(places(name, OLDEST_FIRST, 0)))
-        .thenApply(
-            state -> {
-              List<KeyValue> first = keyValues(state, 0);
-              return new Owner(first.isEmpty() ? null : first.getFirst(), state.revision());
-            });
+        .thenApply(state -> {
+          List<KeyValue> first = keyValues(state, 0);
+          return new Owner(first.isEmpty() ? null : first.getFirst(), state.revision());
+        });
   }
 
   /** Waits until there is another owner, or the same one with another value. */

@@ -85,13 +85,12 @@ final class LeaderWatch implements ServerInterceptor {
 
     /** For the service it is as if the client had gone. */
     void end() {
-      thread.execute(
-          () -> {
-            if (streams.remove(this)) {
-              listener.onCancel();
-              close(EtcdError.NO_LEADER.exception().getStatus(), new Metadata());
-            }
-          });
+      thread.execute(() -> {
+        if (streams.remove(this)) {
+          listener.onCancel();
+          close(EtcdError.NO_LEADER.exception().getStatus(), new Metadata());
+        }
+      });
     }
   }
 }

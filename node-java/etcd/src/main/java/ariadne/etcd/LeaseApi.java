@@ -51,13 +51,12 @@ class LeaseApi extends LeaseGrpc.LeaseImplBase {
           long id = request.getID() != 0 ? request.getID() : newLeases.getAsLong();
           return client
               .grantLease(id, ttl)
-              .thenApply(
-                  outcome ->
-                      LeaseGrantResponse.newBuilder()
-                          .setHeader(headers.of(Responses.committed(outcome).revision()))
-                          .setID(id)
-                          .setTTL(ttl)
-                          .build());
+              .thenApply(outcome ->
+                  LeaseGrantResponse.newBuilder()
+                      .setHeader(headers.of(Responses.committed(outcome).revision()))
+                      .setID(id)
+                      .setTTL(ttl)
+                      .build());
         });
   }
 
@@ -69,11 +68,10 @@ class LeaseApi extends LeaseGrpc.LeaseImplBase {
         () ->
             client
                 .revokeLease(request.getID())
-                .thenApply(
-                    outcome ->
-                        LeaseRevokeResponse.newBuilder()
-                            .setHeader(headers.of(Responses.committed(outcome).revision()))
-                            .build()));
+                .thenApply(outcome ->
+                    LeaseRevokeResponse.newBuilder()
+                        .setHeader(headers.of(Responses.committed(outcome).revision()))
+                        .build()));
   }
 
   @Override
@@ -178,13 +176,12 @@ class LeaseApi extends LeaseGrpc.LeaseImplBase {
   private CompletableFuture<LeaseLeasesResponse> leases() {
     return client
         .leases()
-        .thenApply(
-            outcome -> {
-              var list = Responses.value(outcome);
-              LeaseLeasesResponse.Builder response =
-                  LeaseLeasesResponse.newBuilder().setHeader(headers.of(list.revision()));
-              list.leases().forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id)));
-              return response.build();
-            });
+        .thenApply(outcome -> {
+          var list = Responses.value(outcome);
+          LeaseLeasesResponse.Builder response =
+              LeaseLeasesResponse.newBuilder().setHeader(headers.of(list.revision()));
+          list.leases().forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id)));
+          return response.build();
+        });
   }
 }

@@ -56,9 +56,8 @@ final class LockService extends LockGrpc.LockImplBase {
           KeyRange key = KeyRange.of(ApiMessages.key(request.getKey()));
           return queue
               .execute(Txn.of(new RangeDelete(key, false)))
-              .thenApply(
-                  done ->
-                      UnlockResponse.newBuilder().setHeader(headers.of(done.revision())).build());
+              .thenApply(done ->
+                  UnlockResponse.newBuilder().setHeader(headers.of(done.revision())).build());
         });
   }
 }

@@ -128,18 +128,16 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                 .thenCombine(
                     nodes.members(),
                     (status, members) -> successor(status, members, request.getTargetID()))
-                .thenCompose(
-                    next ->
-                        nodes
-                            .client(next.endpoint())
-                            .nominate()
-                            .thenCompose(
-                                outcome -> {
-                                  if (!Responses.value(outcome).campaigns()) {
-                                    throw EtcdError.BAD_TRANSFEREE.exception();
-                                  }
-                                  return awaitLeader(next.id(), TRANSFER_CHECKS);
-                                }))
+                .thenCompose(next ->
+                    nodes
+                        .client(next.endpoint())
+                        .nominate()
+                        .thenCompose(outcome -> {
+                          if (!Responses.value(outcome).campaigns()) {
+                            throw EtcdError.BAD_TRANSFEREE.exception();
+                          }
+                          return awaitLeader(next.id(), TRANSFER_CHECKS);
+                        }))
                 .thenApply(
                     done -> MoveLeaderResponse.newBuilder().setHeader(headers.of(0)).build()));
   }
@@ -159,16 +157,15 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
         CompletableFuture.delayedExecutor(TRANSFER_CHECK_MILLIS, TimeUnit.MILLISECONDS);
     return nodes
         .status()
-        .thenCompose(
-            status -> {
-              if (status.leader() == id) {
-                return CompletableFuture.completedFuture(status);
-              } else if (checks == 0) {
-                throw EtcdError.TRANSFER_TIMEOUT.exception();
-              }
-              return CompletableFuture.supplyAsync(() -> checks - 1, later)
-                  .thenCompose(left -> awaitLeader(id, left));
-            });
+        .thenCompose(status -> {
+          if (status.leader() == id) {
+            return CompletableFuture.completedFuture(status);
+          } else if (checks == 0) {
+            throw EtcdError.TRANSFER_TIMEOUT.exception();
+          }
+          return CompletableFuture.supplyAsync(() -> checks - 1, later)
+              .thenCompose(left -> awaitLeader(id, left));
+        });
   }
 
   /** There is nothing to defragment: the memory of deleted keys is free at once. */
@@ -222,12 +219,11 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
   private CompletableFuture<StoredVersions> versions(CallMemory memory) {
     return image
         .get()
-        .thenCompose(
-            state ->
-                memory
-                    .compute(() -> StoredVersions.heapBytes(state))
-                    .thenCompose(bytes -> memory.reserve(bytes, true))
-                    .thenCompose(granted -> memory.compute(() -> new StoredVersions(state))));
+        .thenCompose(state ->
+            memory
+                .compute(() -> StoredVersions.heapBytes(state))
+                .thenCompose(bytes -> memory.reserve(bytes, true))
+                .thenCompose(granted -> memory.compute(() -> new StoredVersions(state))));
   }
 
   @Override

@@ -73,16 +73,15 @@ final class MemberUrls {
   CompletableFuture<Advertised> of(int id, Supplier<CompletableFuture<Advertised>> ask) {
     CompletableFuture<Advertised> answer =
         ask.get()
-            .thenApply(
-                said -> {
-                  if (said.id() != id) {
-                    return known.getOrDefault(id, said);
-                  }
-                  if (!said.equals(known.put(id, said))) {
-                    CompletableFuture.runAsync(this::write);
-                  }
-                  return said;
-                });
+            .thenApply(said -> {
+              if (said.id() != id) {
+                return known.getOrDefault(id, said);
+              }
+              if (!said.equals(known.put(id, said))) {
+                CompletableFuture.runAsync(this::write);
+              }
+              return said;
+            });
     Advertised last = known.get(id);
     return last == null
         ? answer
@@ -92,10 +91,9 @@ final class MemberUrls {
   /** Writes the file as a whole. Without it nothing is lost but the time to ask. */
   synchronized void write() {
     Properties lines = new Properties();
-    known.forEach(
-        (id, member) ->
-            lines.setProperty(
-                Integer.toString(id), member.name() + " " + String.join(" ", member.clientUrls())));
+    known.forEach((id, member) ->
+        lines.setProperty(
+            Integer.toString(id), member.name() + " " + String.join(" ", member.clientUrls())));
     Path draft = file.resolveSibling(FILE + ".new");
     try {
       try (OutputStream out = Files.newOutputStream(draft)) {

@@ -136,11 +136,9 @@ final class Metrics {
   private <T> Map<String, T> peers(String label, Function<PeerMetrics, T> value) {
     Map<String, T> values = new TreeMap<>();
     node.peers()
-        .forEach(
-            (id, peer) ->
-                values.put(
-                    label + "=\"" + Long.toHexString(headers.memberId(id)) + "\"",
-                    value.apply(peer)));
+        .forEach((id, peer) ->
+            values.put(
+                label + "=\"" + Long.toHexString(headers.memberId(id)) + "\"", value.apply(peer)));
     return values;
   }
 

@@ -62,20 +62,19 @@ final class MetricsText {
    */
   void histograms(String name, String help, Map<String, Histogram> values) {
     begin(name, help, "histogram");
-    values.forEach(
-        (labels, histogram) -> {
-          String more = labels.isEmpty() ? "" : labels + ",";
-          for (int i = 0; i < histogram.ranges(); i++) {
-            value(
-                name + "_bucket",
-                more + "le=\"" + number(histogram.boundSeconds(i)) + "\"",
-                Long.toString(histogram.countUpTo(i)));
-          }
-          long count = histogram.count();
-          value(name + "_bucket", more + "le=\"+Inf\"", Long.toString(count));
-          value(name + "_sum", labels, number(histogram.sumSeconds()));
-          value(name + "_count", labels, Long.toString(count));
-        });
+    values.forEach((labels, histogram) -> {
+      String more = labels.isEmpty() ? "" : labels + ",";
+      for (int i = 0; i < histogram.ranges(); i++) {
+        value(
+            name + "_bucket",
+            more + "le=\"" + number(histogram.boundSeconds(i)) + "\"",
+            Long.toString(histogram.countUpTo(i)));
+      }
+      long count = histogram.count();
+      value(name + "_bucket", more + "le=\"+Inf\"", Long.toString(count));
+      value(name + "_sum", labels, number(histogram.sumSeconds()));
+      value(name + "_count", labels, Long.toString(count));
+    });
   }
 
   private static String number(double value) {

@@ -79,22 +79,19 @@ final class Monitoring {
     checks.forEach(check -> running.put(check.name(), check.problem().get()));
     return HttpResponse.of(
         CompletableFuture.allOf(running.values().toArray(CompletableFuture[]::new))
-            .thenApply(
-                done -> {
-                  List<String> lines = new ArrayList<>();
-                  running.forEach(
-                      (name, problem) ->
-                          lines.add(
-                              problem.join().isEmpty()
-                                  ? "[+]" + name + " ok\n"
-                                  : "[-]" + name + " failed: " + problem.join() + "\n"));
-                  boolean healthy = lines.stream().allMatch(line -> line.startsWith("[+]"));
-                  return HttpResponse.of(
-                      healthy ? HttpStatus.OK : HttpStatus.SERVICE_UNAVAILABLE,
-                      MediaType.PLAIN_TEXT_UTF_8,
-                      (healthy && !verbose ? "" : String.join("", lines))
-                          + (healthy ? "ok\n" : ""));
-                }));
+            .thenApply(done -> {
+              List<String> lines = new ArrayList<>();
+              running.forEach((name, problem) ->
+                  lines.add(
+                      problem.join().isEmpty()
+                          ? "[+]" + name + " ok\n"
+                          : "[-]" + name + " failed: " + problem.join() + "\n"));
+              boolean healthy = lines.stream().allMatch(line -> line.startsWith("[+]"));
+              return HttpResponse.of(
+                  healthy ? HttpStatus.OK : HttpStatus.SERVICE_UNAVAILABLE,
+                  MediaType.PLAIN_TEXT_UTF_8,
+                  (healthy && !verbose ? "" : String.join("", lines)) + (healthy ? "ok\n" : ""));
+            }));
   }
 
   /** Each node answers this by itself. */
@@ -108,21 +105,19 @@ final class Monitoring {
     return nodes
         .own()
         .get(ANY_KEY)
-        .thenApply(
-            outcome ->
-                switch (outcome) {
-                  case Outcome.Ok<?> ok -> "";
-                  case Outcome.Failed<?> failed -> EtcdError.NO_LEADER.text();
-                  case Outcome.Indeterminate<?> unknown -> EtcdError.TIMEOUT.text();
-                });
+        .thenApply(outcome ->
+            switch (outcome) {
+              case Outcome.Ok<?> ok -> "";
+              case Outcome.Failed<?> failed -> EtcdError.NO_LEADER.text();
+              case Outcome.Indeterminate<?> unknown -> EtcdError.TIMEOUT.text();
+            });
   }
 
   private CompletableFuture<String> corruption() {
     return nodes
         .status()
-        .thenApply(
-            status ->
-                status.alarms().contains(AlarmType.CORRUPT) ? "alarm activated: CORRUPT" : "");
+        .thenApply(status ->
+            status.alarms().contains(AlarmType.CORRUPT) ? "alarm activated: CORRUPT" : "");
   }
 
   private CompletableFuture<String> learnerProblem() {
@@ -137,21 +132,19 @@ final class Monitoring {
     return nodes
         .status()
         .thenApply(status -> unhealthyReason(status, alone, query.getAll("exclude")))
-        .thenCompose(
-            reason ->
-                reason.isEmpty() && !alone
-                    ? readProblem().thenApply(read -> read.isEmpty() ? "" : "RANGE ERROR:" + read)
-                    : CompletableFuture.completedFuture(reason))
-        .thenApply(
-            reason -> {
-              JsonObject health = new JsonObject();
-              health.addProperty("health", Boolean.toString(reason.isEmpty()));
-              health.addProperty("reason", reason);
-              return HttpResponse.of(
-                  reason.isEmpty() ? HttpStatus.OK : HttpStatus.SERVICE_UNAVAILABLE,
-                  MediaType.JSON,
-                  health.toString());
-            });
+        .thenCompose(reason ->
+            reason.isEmpty() && !alone
+                ? readProblem().thenApply(read -> read.isEmpty() ? "" : "RANGE ERROR:" + read)
+                : CompletableFuture.completedFuture(reason))
+        .thenApply(reason -> {
+          JsonObject health = new JsonObject();
+          health.addProperty("health", Boolean.toString(reason.isEmpty()));
+          health.addProperty("reason", reason);
+          return HttpResponse.of(
+              reason.isEmpty() ? HttpStatus.OK : HttpStatus.SERVICE_UNAVAILABLE,
+              MediaType.JSON,
+              health.toString());
+        });
   }
 
   /**

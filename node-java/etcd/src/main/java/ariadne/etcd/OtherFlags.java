@@ -84,15 +84,14 @@ final class OtherFlags implements IModelTransformer {
   @Override
   public CommandSpec transform(CommandSpec command) {
     Stream.concat(WITHOUT_EFFECT.stream(), REFUSED.keySet().stream())
-        .forEach(
-            name ->
-                command.addOption(
-                    OptionSpec.builder("--" + name, "--" + FIRST_NAME + name)
-                        .type(String.class)
-                        .arity("0..1")
-                        .fallbackValue("true")
-                        .hidden(true)
-                        .build()));
+        .forEach(name ->
+            command.addOption(
+                OptionSpec.builder("--" + name, "--" + FIRST_NAME + name)
+                    .type(String.class)
+                    .arity("0..1")
+                    .fallbackValue("true")
+                    .hidden(true)
+                    .build()));
     return command;
   }
 
@@ -103,13 +102,12 @@ final class OtherFlags implements IModelTransformer {
    */
   static List<String> check(CommandSpec command) {
     Map<String, OptionSpec> flags = command.optionsMap(); // To find them one by one takes longer.
-    REFUSED.forEach(
-        (name, reason) -> {
-          String value = flags.get("--" + name).getValue();
-          if (value != null && !DEFAULTS.contains(value) && !value.matches(GoArguments.FALSE)) {
-            throw new BadInput("--" + name + "=" + value + " is not supported: " + reason);
-          }
-        });
+    REFUSED.forEach((name, reason) -> {
+      String value = flags.get("--" + name).getValue();
+      if (value != null && !DEFAULTS.contains(value) && !value.matches(GoArguments.FALSE)) {
+        throw new BadInput("--" + name + "=" + value + " is not supported: " + reason);
+      }
+    });
     return WITHOUT_EFFECT.stream()
         .map(name -> "--" + name)
         .filter(name -> flags.get(name).getValue() != null)

@@ -24,13 +24,12 @@ final class PortThread implements Executor {
   /** Makes each event loop of the port such an executor, which defers its own wake-ups too. */
   static void startAll() {
     for (EventExecutor loop : CommonPools.workerGroup()) {
-      loop.execute(
-          () -> {
-            if (CURRENT.get() == null) {
-              CURRENT.set(new PortThread((AbstractEventExecutor) loop));
-              Wakeups.defer(loop);
-            }
-          });
+      loop.execute(() -> {
+        if (CURRENT.get() == null) {
+          CURRENT.set(new PortThread((AbstractEventExecutor) loop));
+          Wakeups.defer(loop);
+        }
+      });
     }
   }
 

@@ -98,24 +98,22 @@ final class ReadBudget {
       return;
     }
     admitAfterRelease(bytes)
-        .forEach(
-            (granted, reserved) -> {
-              if (!granted.complete(null)) {
-                release(reserved);
-              }
-            });
+        .forEach((granted, reserved) -> {
+          if (!granted.complete(null)) {
+            release(reserved);
+          }
+        });
   }
 
   private synchronized Map<CompletableFuture<Void>, Long> admitAfterRelease(long released) {
     usedBytes -= released;
     Map<CompletableFuture<Void>, Long> admitted = new LinkedHashMap<>();
-    waiting.forEach(
-        (granted, bytes) -> {
-          if (usedBytes + bytes <= capacityBytes) {
-            usedBytes += bytes;
-            admitted.put(granted, bytes);
-          }
-        });
+    waiting.forEach((granted, bytes) -> {
+      if (usedBytes + bytes <= capacityBytes) {
+        usedBytes += bytes;
+        admitted.put(granted, bytes);
+      }
+    });
     admitted.keySet().forEach(waiting::remove);
     return admitted;
   }

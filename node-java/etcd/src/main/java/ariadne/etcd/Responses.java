@@ -59,13 +59,12 @@ final class Responses {
               return null;
             },
             memory.sender(executor()))
-        .whenComplete(
-            (sent, failure) -> {
-              memory.releaseAll();
-              if (failure != null) {
-                response.onError(cause(failure));
-              }
-            });
+        .whenComplete((sent, failure) -> {
+          memory.releaseAll();
+          if (failure != null) {
+            response.onError(cause(failure));
+          }
+        });
   }
 
   /**

@@ -33,19 +33,17 @@ final class SnapshotDownload {
   /** Sends from a thread of its own. The future completes when the versions are no longer used. */
   CompletableFuture<?> send(CompletableFuture<StoredVersions> versions) {
     client.setOnReadyHandler(wakeups::release);
-    client.setOnCancelHandler(
-        () -> {
-          cancelled = true;
-          wakeups.release();
-        });
+    client.setOnCancelHandler(() -> {
+      cancelled = true;
+      wakeups.release();
+    });
     return versions
         .thenAcceptAsync(this::stream, Thread.ofPlatform().daemon().name("snapshot")::start)
-        .whenComplete(
-            (done, failure) -> {
-              if (failure != null && !cancelled) {
-                client.onError(Responses.cause(failure));
-              }
-            });
+        .whenComplete((done, failure) -> {
+          if (failure != null && !cancelled) {
+            client.onError(Responses.cause(failure));
+          }
+        });
   }
 
   private void stream(StoredVersions versions) {

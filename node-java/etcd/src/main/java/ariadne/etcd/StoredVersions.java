@@ -133,13 +133,12 @@ final class StoredVersions {
     CRC32C crc = new CRC32C();
     crc.update(KEYS.getBytes(StandardCharsets.US_ASCII));
     try {
-      forEach(
-          (at, version) -> {
-            if (ByteBuffer.wrap(at).getLong() <= upTo) {
-              crc.update(at);
-              crc.update(version);
-            }
-          });
+      forEach((at, version) -> {
+        if (ByteBuffer.wrap(at).getLong() <= upTo) {
+          crc.update(at);
+          crc.update(version);
+        }
+      });
     } catch (IOException e) {
       throw new IllegalStateException("nothing is read or written here", e);
     }

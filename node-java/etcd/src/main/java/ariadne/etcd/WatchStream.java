@@ -71,29 +71,26 @@ final class WatchStream implements StreamObserver<WatchRequest> {
             progressInterval.toNanos(),
             TimeUnit.NANOSECONDS);
     responses.setOnCancelHandler(() -> executor.execute(this::close));
-    responses.setOnReadyHandler(
-        () ->
-            executor.execute(
-                () -> {
-                  watchers.values().forEach(Watcher::askForMore);
-                  tellProgress();
-                }));
+    responses.setOnReadyHandler(() ->
+        executor.execute(() -> {
+          watchers.values().forEach(Watcher::askForMore);
+          tellProgress();
+        }));
   }
 
   @Override
   public void onNext(WatchRequest request) {
-    executor.execute(
-        () -> {
-          switch (request.getRequestUnionCase()) {
-            case CREATE_REQUEST -> create(request.getCreateRequest());
-            case CANCEL_REQUEST -> cancel(request.getCancelRequest().getWatchId());
-            case PROGRESS_REQUEST -> {
-              progressWanted = true;
-              tellProgress();
-            }
-            case REQUESTUNION_NOT_SET -> {}
-          }
-        });
+    executor.execute(() -> {
+      switch (request.getRequestUnionCase()) {
+        case CREATE_REQUEST -> create(request.getCreateRequest());
+        case CANCEL_REQUEST -> cancel(request.getCancelRequest().getWatchId());
+        case PROGRESS_REQUEST -> {
+          progressWanted = true;
+          tellProgress();
+        }
+        case REQUESTUNION_NOT_SET -> {}
+      }
+    });
   }
 
   /** The client asks for nothing more, and still wants the events. */
@@ -291,9 +288,8 @@ final class WatchStream implements StreamObserver<WatchRequest> {
     private void sendLarge(WatchEvents events) {
       memory
           .compute(() -> memory.bytesToBuild(ResultSize.sum(events.events(), ResultSize::of)))
-          .thenCompose(
-              bytes ->
-                  memory.reserve(bytes, false).thenCompose(granted -> sendReserved(events, bytes)))
+          .thenCompose(bytes ->
+              memory.reserve(bytes, false).thenCompose(granted -> sendReserved(events, bytes)))
           .whenCompleteAsync(
               (sent, failure) -> {
                 if (failure != null && watchers.get(id) == this && !responses.isCancelled()) {

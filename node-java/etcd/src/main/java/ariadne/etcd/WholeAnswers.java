@@ -126,13 +126,12 @@ final class WholeAnswers {
           .thenCompose(outcome -> withOwnState(txn, outcome));
     }
     return fits(txn, memory)
-        .thenCompose(
-            fits -> {
-              if (!fits) {
-                throw EtcdError.REQUEST_TOO_LARGE.exception();
-              }
-              return nodes.all().txn(txn).thenCompose(outcome -> withOwnState(txn, outcome));
-            });
+        .thenCompose(fits -> {
+          if (!fits) {
+            throw EtcdError.REQUEST_TOO_LARGE.exception();
+          }
+          return nodes.all().txn(txn).thenCompose(outcome -> withOwnState(txn, outcome));
+        });
   }
 
   /** Measures the answer on a copy of the keys, unless it can't be too large. */
@@ -147,13 +146,12 @@ final class WholeAnswers {
     }
     return nodes
         .status()
-        .thenCompose(
-            status ->
-                alwaysFits.test(status.usedBytes())
-                    ? CompletableFuture.completedFuture(true)
-                    : images
-                        .get()
-                        .thenCompose(image -> memory.compute(() -> fits.test(image.sizeOf(txn)))));
+        .thenCompose(status ->
+            alwaysFits.test(status.usedBytes())
+                ? CompletableFuture.completedFuture(true)
+                : images
+                    .get()
+                    .thenCompose(image -> memory.compute(() -> fits.test(image.sizeOf(txn)))));
   }
 
   /**
@@ -220,20 +218,16 @@ final class WholeAnswers {
     }
     return nodes
         .status()
-        .thenCompose(
-            status -> {
-              if (status.applied() >= executed.position().height()) {
-                return images
-                    .get()
-                    .thenApply(
-                        image ->
-                            new Outcome.Ok<>(
-                                image.completing(executed), answer.node(), answer.id()));
-              }
-              Executor later =
-                  CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
-              return CompletableFuture.runAsync(() -> {}, later)
-                  .thenCompose(done -> withOwnState(answer, tries - 1));
-            });
+        .thenCompose(status -> {
+          if (status.applied() >= executed.position().height()) {
+            return images
+                .get()
+                .thenApply(image ->
+                    new Outcome.Ok<>(image.completing(executed), answer.node(), answer.id()));
+          }
+          Executor later = CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+          return CompletableFuture.runAsync(() -> {}, later)
+              .thenCompose(done -> withOwnState(answer, tries - 1));
+        });
   }
 }

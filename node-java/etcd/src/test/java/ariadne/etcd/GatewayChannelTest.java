@@ -89,12 +89,11 @@ class GatewayChannelTest {
         try (GatewayChannel channel = newChannel()) {
           Stream<Callable<Status.Code>> reads =
               requests.stream()
-                  .map(
-                      request ->
-                          () -> {
-                            together.await();
-                            return readIn(request, channel, headers(request));
-                          });
+                  .map(request ->
+                      () -> {
+                        together.await();
+                        return readIn(request, channel, headers(request));
+                      });
           assertThat(threads.invokeAll(reads.toList()))
               .as("round %d", round)
               .map(Future::resultNow)

@@ -34,10 +34,9 @@ class OperatorPagesTest {
   static void start() throws Exception {
     node = new ServedNode(dir, "--quota-backend-bytes=1");
     maintenance = node.client(MaintenanceGrpc.MaintenanceBlockingStub.class);
-    assertThatThrownBy(
-            () ->
-                node.client(KVGrpc.KVBlockingStub.class)
-                    .put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).build()))
+    assertThatThrownBy(() ->
+            node.client(KVGrpc.KVBlockingStub.class)
+                .put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).build()))
         .hasMessageContaining("database space exceeded");
   }
 

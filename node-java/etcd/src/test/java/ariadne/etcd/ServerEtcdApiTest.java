@@ -213,10 +213,9 @@ class ServerEtcdApiTest {
   void soDoesGrpc(String name, String error) throws IOException {
     ManagedChannel channel = NamedClientsTest.channel(etcd, name);
     try {
-      assertThatThrownBy(
-              () ->
-                  ClusterGrpc.newBlockingStub(channel)
-                      .memberRemove(MemberRemoveRequest.getDefaultInstance()))
+      assertThatThrownBy(() ->
+              ClusterGrpc.newBlockingStub(channel)
+                  .memberRemove(MemberRemoveRequest.getDefaultInstance()))
           .hasMessageContaining(error);
     } finally {
       channel.shutdownNow();

@@ -170,13 +170,12 @@ class TransactionAnswersTest {
     AtomicBoolean stops = new AtomicBoolean();
     Thread compactor =
         Thread.ofVirtual()
-            .start(
-                () -> {
-                  while (!stops.get()) {
-                    long revision = keys.put(put("other", "")).getHeader().getRevision();
-                    keys.compact(CompactionRequest.newBuilder().setRevision(revision).build());
-                  }
-                });
+            .start(() -> {
+              while (!stops.get()) {
+                long revision = keys.put(put("other", "")).getHeader().getRevision();
+                keys.compact(CompactionRequest.newBuilder().setRevision(revision).build());
+              }
+            });
     for (int i = 0; i < 5; i++) {
       assertThat(found(keys.range(all("compacted/").build()))).hasSize(LONG_VALUES);
       assertThat(

@@ -246,21 +246,20 @@ public final class ClusterChain extends RetainedChain {
 
   private static CompletableFuture<SnapshotOffer> askForSnapshot(AriadneClient node, long height) {
     return node.snapshot(height, 0, 0)
-        .thenApply(
-            outcome -> {
-              if (!(outcome instanceof Outcome.Ok<ClientResponse.SnapshotPart> ok)) {
-                return null;
-              }
-              ClientResponse.SnapshotPart found = ok.value();
-              return new SnapshotOffer(
-                  new Snapshot(
-                      found.height(),
-                      found.hash(),
-                      found.clusterConfig(),
-                      found.sizeBytes(),
-                      found.digest()),
-                  node);
-            });
+        .thenApply(outcome -> {
+          if (!(outcome instanceof Outcome.Ok<ClientResponse.SnapshotPart> ok)) {
+            return null;
+          }
+          ClientResponse.SnapshotPart found = ok.value();
+          return new SnapshotOffer(
+              new Snapshot(
+                  found.height(),
+                  found.hash(),
+                  found.clusterConfig(),
+                  found.sizeBytes(),
+                  found.digest()),
+              node);
+        });
   }
 
   private SnapshotCopy copyOf(String node, SnapshotOffer found) {

@@ -75,11 +75,10 @@ public final class KeyHistoryReader implements ChainReplay.ReplayObserver {
     if (store == null && changed.isEmpty() && !targets.isEmpty()) {
       entries.accept(new KeyHistoryEntry(height, null, replayed, null, false));
     }
-    changed.forEach(
-        (key, hasChanged) ->
-            entries.accept(
-                new KeyHistoryEntry(
-                    height, key, replayed, store == null ? null : store.get(key), hasChanged)));
+    changed.forEach((key, hasChanged) ->
+        entries.accept(
+            new KeyHistoryEntry(
+                height, key, replayed, store == null ? null : store.get(key), hasChanged)));
   }
 
   @Override

@@ -26,13 +26,11 @@ final class StateComparison {
     return firstKey(keys(expected, KeyRange.ALL), keys(found, KeyRange.ALL), false)
         .or(() -> firstKey(versions(expected.endedItems()), versions(found.endedItems()), true))
         .or(() -> firstLease(Set.copyOf(replayed.leases()), Set.copyOf(snapshot.leases())))
-        .or(
-            () ->
-                expected.revision() == found.revision()
-                    ? Optional.empty()
-                    : Optional.of(
-                        new StateDifference.RevisionMismatch(
-                            expected.revision(), found.revision())));
+        .or(() ->
+            expected.revision() == found.revision()
+                ? Optional.empty()
+                : Optional.of(
+                    new StateDifference.RevisionMismatch(expected.revision(), found.revision())));
   }
 
   static Optional<StateDifference> ofRange(Store replayed, KeyRange range, List<KeyValue> found) {

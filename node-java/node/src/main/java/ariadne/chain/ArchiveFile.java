@@ -45,11 +45,10 @@ record ArchiveFile(
   /** Whether these blocks belong to another chain than those that the file had. */
   boolean contradicts(List<BlockRun> found) {
     return found.stream()
-        .anyMatch(
-            run ->
-                expected.stream()
-                    .anyMatch(
-                        old -> old.last() == run.last() && !old.lastHash().equals(run.lastHash())));
+        .anyMatch(run ->
+            expected.stream()
+                .anyMatch(
+                    old -> old.last() == run.last() && !old.lastHash().equals(run.lastHash())));
   }
 
   /** The index does not record damage, so it makes the next start read a damaged file again. */

@@ -35,18 +35,17 @@ record ArchiveIndex(HeightSet removed, Map<String, ArchiveFile> files) {
 
   String text() {
     StringBuilder text = new StringBuilder(HEADER).append(removed).append('\n');
-    files.forEach(
-        (name, file) -> {
-          for (BlockRun run : file.runs()) {
-            text.append(name + " " + run.first() + " " + run.last() + " ");
-            text.append(run.parent().hex() + " " + run.lastHash().hex());
-            if (!file.stamp().equals(FileStamp.UNKNOWN)) {
-              text.append(" " + file.stamp().sizeBytes() + " " + file.stamp().modifiedMillis());
-              text.append(" " + file.checkedMillis());
-            }
-            text.append('\n');
-          }
-        });
+    files.forEach((name, file) -> {
+      for (BlockRun run : file.runs()) {
+        text.append(name + " " + run.first() + " " + run.last() + " ");
+        text.append(run.parent().hex() + " " + run.lastHash().hex());
+        if (!file.stamp().equals(FileStamp.UNKNOWN)) {
+          text.append(" " + file.stamp().sizeBytes() + " " + file.stamp().modifiedMillis());
+          text.append(" " + file.checkedMillis());
+        }
+        text.append('\n');
+      }
+    });
     return text + checksum(text.toString());
   }
 

@@ -78,11 +78,10 @@ public final class ArchiveRepair {
     // Each refresh tries an unreadable file again, so no other check would ever be newer.
     long foundMillis = damaged.stamp().equals(FileStamp.INVALID) ? 0 : damaged.checkedMillis();
     List<String> unchecked =
-        archive.names(
-            file ->
-                !file.damaged()
-                    && file.checkedMillis() < Math.max(1, foundMillis)
-                    && !file.heights().intersection(needed).isEmpty());
+        archive.names(file ->
+            !file.damaged()
+                && file.checkedMillis() < Math.max(1, foundMillis)
+                && !file.heights().intersection(needed).isEmpty());
     if (!unsaved.isEmpty()) {
       copy(unsaved.lastRanges(1), fileBytes);
     } else if (!unchecked.isEmpty()) {

@@ -50,11 +50,10 @@ final class FileFormats {
   private static List<Path> files(FileSystem fileSystem, Path directory) {
     try {
       return fileSystem.list(directory).stream()
-          .filter(
-              file ->
-                  LogLayout.isSegment(file)
-                      || StartFile.isStartFile(file)
-                      || SnapshotFile.height(file) >= 0)
+          .filter(file ->
+              LogLayout.isSegment(file)
+                  || StartFile.isStartFile(file)
+                  || SnapshotFile.height(file) >= 0)
           .toList();
     } catch (IOException e) {
       return List.of(); // Reported by whoever needs the directory.

@@ -196,9 +196,8 @@ final class ForeignFiles {
     try {
       archive.requireLinks(blocks);
     } catch (ChainException e) {
-      offers.replaceAll(
-          (other, offer) ->
-              other.startsWith(file.getParent()) ? Optional.of(HeightSet.EMPTY) : offer);
+      offers.replaceAll((other, offer) ->
+          other.startsWith(file.getParent()) ? Optional.of(HeightSet.EMPTY) : offer);
       throw e;
     }
   }

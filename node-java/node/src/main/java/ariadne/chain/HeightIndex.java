@@ -103,12 +103,11 @@ final class HeightIndex {
     }
     replaced
         .descendingIterator()
-        .forEachRemaining(
-            each -> {
-              if (each.height == height) {
-                positions.add(each.position);
-              }
-            });
+        .forEachRemaining(each -> {
+          if (each.height == height) {
+            positions.add(each.position);
+          }
+        });
     return positions;
   }
 }

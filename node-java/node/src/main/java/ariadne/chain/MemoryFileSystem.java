@@ -71,16 +71,15 @@ public class MemoryFileSystem implements FileSystem {
   public void restore(Map<String, byte[]> copy) {
     durable.clear();
     changes.clear();
-    copy.forEach(
-        (name, bytes) -> {
-          MemoryFile file = new MemoryFile();
-          file.write(bytes, 0);
-          file.force();
-          durable.put(name, file);
-          for (Path path = Path.of(name); path.getParent() != null; path = path.getParent()) {
-            directories.add(path.getParent().toString());
-          }
-        });
+    copy.forEach((name, bytes) -> {
+      MemoryFile file = new MemoryFile();
+      file.write(bytes, 0);
+      file.force();
+      durable.put(name, file);
+      for (Path path = Path.of(name); path.getParent() != null; path = path.getParent()) {
+        directories.add(path.getParent().toString());
+      }
+    });
     names = new TreeMap<>(durable);
   }
 

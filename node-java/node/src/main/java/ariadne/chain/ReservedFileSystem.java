@@ -63,29 +63,26 @@ final class ReservedFileSystem implements FileSystem {
 
   @Override
   public void createDirectories(Path directory) throws IOException {
-    untilDone(
-        () -> {
-          fileSystem.createDirectories(directory);
-          return null;
-        });
+    untilDone(() -> {
+      fileSystem.createDirectories(directory);
+      return null;
+    });
   }
 
   @Override
   public void createPrivateDirectory(Path directory) throws IOException {
-    untilDone(
-        () -> {
-          fileSystem.createPrivateDirectory(directory);
-          return null;
-        });
+    untilDone(() -> {
+      fileSystem.createPrivateDirectory(directory);
+      return null;
+    });
   }
 
   @Override
   public void rename(Path from, Path to) throws IOException {
-    untilDone(
-        () -> {
-          fileSystem.rename(from, to);
-          return null;
-        });
+    untilDone(() -> {
+      fileSystem.rename(from, to);
+      return null;
+    });
   }
 
   @Override
@@ -125,11 +122,10 @@ final class ReservedFileSystem implements FileSystem {
     @Override
     public void write(ByteBuffer bytes, long offset) throws IOException {
       int position = bytes.position();
-      untilDone(
-          () -> {
-            super.write(bytes.position(position), offset);
-            return null;
-          });
+      untilDone(() -> {
+        super.write(bytes.position(position), offset);
+        return null;
+      });
     }
   }
 }

@@ -230,11 +230,10 @@ public final class ChainCommand implements Subcommand {
       List<StateFinding> alarms = new ArrayList<>();
       chain.members(alarms::add);
       alarms.removeIf(finding -> !finding.verdict().isFailure());
-      alarms.forEach(
-          alarm ->
-              printer.printError(
-                  StateFindingText.of(alarm)
-                      + "; the export was written, but run chain verify --state"));
+      alarms.forEach(alarm ->
+          printer.printError(
+              StateFindingText.of(alarm)
+                  + "; the export was written, but run chain verify --state"));
       return alarms.isEmpty() ? code : Main.NOT_DONE;
     }
 

@@ -172,11 +172,10 @@ final class ClusterSession implements Closeable {
         .forEach((member, endpoint) -> addresses.put(member.name(), endpoint.address()));
     Map<String, ClientResponse.StatusReport> states =
         nodeStates(addresses, (node, client) -> HistoryReplication.freshStatus(client));
-    states.replaceAll(
-        (name, state) ->
-            state.get(StatusField.ID) == members.current().named(name).id()
-                ? state
-                : ClientResponse.StatusReport.EMPTY);
+    states.replaceAll((name, state) ->
+        state.get(StatusField.ID) == members.current().named(name).id()
+            ? state
+            : ClientResponse.StatusReport.EMPTY);
     return states;
   }
 
@@ -199,13 +198,12 @@ final class ClusterSession implements Closeable {
       pending.put(node, request.apply(node, clients.get(node)));
     }
     Map<String, ClientResponse.StatusReport> nodeStates = new LinkedHashMap<>();
-    pending.forEach(
-        (node, response) ->
-            nodeStates.put(
-                node,
-                AriadneClient.await(response) instanceof Outcome.Ok<ClientResponse.StatusReport> ok
-                    ? ok.value()
-                    : ClientResponse.StatusReport.EMPTY));
+    pending.forEach((node, response) ->
+        nodeStates.put(
+            node,
+            AriadneClient.await(response) instanceof Outcome.Ok<ClientResponse.StatusReport> ok
+                ? ok.value()
+                : ClientResponse.StatusReport.EMPTY));
     clients.values().forEach(AriadneClient::close);
     return nodeStates;
   }

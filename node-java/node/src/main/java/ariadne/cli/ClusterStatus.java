@@ -65,9 +65,8 @@ final class ClusterStatus {
       states.forEach((name, state) -> rows.add(row(name, addresses.get(name), state)));
       output.printTable(rows);
       history.summary().forEach(output.out()::println);
-      states.forEach(
-          (name, state) ->
-              remarks(name, state).forEach(line -> output.out().println(name + ": " + line)));
+      states.forEach((name, state) ->
+          remarks(name, state).forEach(line -> output.out().println(name + ": " + line)));
       if (unreachable > 0) {
         output
             .out()

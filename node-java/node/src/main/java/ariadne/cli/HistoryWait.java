@@ -58,11 +58,10 @@ final class HistoryWait {
     List<String> asked =
         states.keySet().stream().filter(node -> storage(node).isPresent()).toList();
     states =
-        session.nodeStates(
-            (node, client) ->
-                asked.contains(node)
-                    ? client.scrub(requestedMillis.getOrDefault(node, Long.MAX_VALUE))
-                    : client.status());
+        session.nodeStates((node, client) ->
+            asked.contains(node)
+                ? client.scrub(requestedMillis.getOrDefault(node, Long.MAX_VALUE))
+                : client.status());
     for (String node : asked) {
       storage(node)
           .ifPresent(storage -> requestedMillis.merge(node, storage.requestedMillis(), Math::min));
@@ -71,9 +70,8 @@ final class HistoryWait {
 
   private boolean isScrubbed(String node) {
     return storage(node)
-        .map(
-            storage ->
-                storage.scrubbedMillis() >= requestedMillis.getOrDefault(node, Long.MAX_VALUE))
+        .map(storage ->
+            storage.scrubbedMillis() >= requestedMillis.getOrDefault(node, Long.MAX_VALUE))
         .orElse(true);
   }
 

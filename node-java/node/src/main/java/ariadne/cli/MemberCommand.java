@@ -79,14 +79,13 @@ public final class MemberCommand implements Subcommand {
       List<Map<String, Object>> all = new ArrayList<>();
       members
           .addresses()
-          .forEach(
-              (member, address) -> {
-                Map<String, Object> fields = new LinkedHashMap<>();
-                fields.put("id", member.id());
-                fields.put("name", member.name());
-                fields.put("address", address);
-                all.add(fields);
-              });
+          .forEach((member, address) -> {
+            Map<String, Object> fields = new LinkedHashMap<>();
+            fields.put("id", member.id());
+            fields.put("name", member.name());
+            fields.put("address", address);
+            all.add(fields);
+          });
       Map<String, Object> fields = new LinkedHashMap<>();
       fields.put("members", all);
       fields.put("epoch", members.current().epoch());

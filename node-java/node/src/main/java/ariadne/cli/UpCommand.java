@@ -370,11 +370,10 @@ public final class UpCommand implements Subcommand {
         if (since == null) {
           boolean othersRun =
               processes.entrySet().stream()
-                  .anyMatch(
-                      other ->
-                          !other.getKey().equals(node)
-                              && (other.getValue().isAlive()
-                                  || !startFailures.containsKey(other.getKey())));
+                  .anyMatch(other ->
+                      !other.getKey().equals(node)
+                          && (other.getValue().isAlive()
+                              || !startFailures.containsKey(other.getKey())));
           reportExit(node, processes.get(node).exitValue(), othersRun);
         } else if (System.nanoTime() - since >= RESTART_DELAY_SECONDS * 1_000_000_000L) {
           ended.remove(node);

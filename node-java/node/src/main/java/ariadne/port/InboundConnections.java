@@ -182,13 +182,12 @@ public final class InboundConnections {
         silent.add(connection);
       }
     }
-    silent.forEach(
-        connection ->
-            close(
-                connection,
-                dialerOf(connection) == null
-                    ? "no handshake within 5 s"
-                    : "nothing received for 10 s"));
+    silent.forEach(connection ->
+        close(
+            connection,
+            dialerOf(connection) == null
+                ? "no handshake within 5 s"
+                : "nothing received for 10 s"));
     usageByClient.values().removeIf(usage -> usage.connections.isEmpty() && usage.requests == 0);
   }
 

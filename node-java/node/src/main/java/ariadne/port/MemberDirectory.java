@@ -230,9 +230,8 @@ public final class MemberDirectory {
     Map<Integer, InetSocketAddress> peers = new LinkedHashMap<>();
     if (isMember()) {
       others()
-          .forEach(
-              member ->
-                  peers.put(member.id(), Endpoint.parse(member.name(), member.address()).socket()));
+          .forEach(member ->
+              peers.put(member.id(), Endpoint.parse(member.name(), member.address()).socket()));
     }
     return peers;
   }

@@ -189,18 +189,17 @@ public final class BlockFormatter {
   private String formatOperations(List<TxnOperation> operations) {
     return operations.stream()
         .limit(maxTransactions)
-        .map(
-            operation ->
-                switch (operation) {
-                  case TxnOperation.RangeRead read -> "get " + formatRange(read.keys());
-                  case TxnOperation.KeyPut put ->
-                      "put "
-                          + formatValue(put.key())
-                          + " "
-                          + (put.value() == null ? "(value kept)" : formatValue(put.value()));
-                  case TxnOperation.RangeDelete delete -> "delete " + formatRange(delete.keys());
-                  case Txn txn -> formatTxn(txn);
-                })
+        .map(operation ->
+            switch (operation) {
+              case TxnOperation.RangeRead read -> "get " + formatRange(read.keys());
+              case TxnOperation.KeyPut put ->
+                  "put "
+                      + formatValue(put.key())
+                      + " "
+                      + (put.value() == null ? "(value kept)" : formatValue(put.value()));
+              case TxnOperation.RangeDelete delete -> "delete " + formatRange(delete.keys());
+              case Txn txn -> formatTxn(txn);
+            })
         .collect(Collectors.joining(", ", "{", operations.size() > maxTransactions ? "...}" : "}"));
   }
 

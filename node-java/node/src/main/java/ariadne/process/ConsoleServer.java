@@ -206,14 +206,13 @@ final class ConsoleServer implements AutoCloseable {
 
   private <T> T callOnNodeThread(Callable<T> work) {
     CompletableFuture<T> done = new CompletableFuture<>();
-    node.execute(
-        () -> {
-          try {
-            done.complete(work.call());
-          } catch (Exception e) {
-            done.completeExceptionally(e);
-          }
-        });
+    node.execute(() -> {
+      try {
+        done.complete(work.call());
+      } catch (Exception e) {
+        done.completeExceptionally(e);
+      }
+    });
     try {
       return done.get(5, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
@@ -260,10 +259,10 @@ final class ConsoleServer implements AutoCloseable {
 
   private String delayWarning(int millis) {
     return """
-        warning: heartbeats time out at a delay above %d ms. With this delay on most nodes, the
-        cluster has no leader and rejects requests. To watch it work slowly, restart it with
-        %s, which scales the timers. "delay 0" ends the delay.
-        """
+    warning: heartbeats time out at a delay above %d ms. With this delay on most nodes, the
+    cluster has no leader and rejects requests. To watch it work slowly, restart it with
+    %s, which scales the timers. "delay 0" ends the delay.
+    """
         .formatted(
             node.maxDelayMillis(),
             Launcher.named("./ariadne up --delay ")

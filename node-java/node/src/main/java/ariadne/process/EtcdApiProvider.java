@@ -18,10 +18,9 @@ public interface EtcdApiProvider {
   static EtcdApiProvider load() {
     return ServiceLoader.load(EtcdApiProvider.class)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new BadInput(
-                    "etcd.listen needs the etcd module; start the node with ./ariadne"
-                        + " server --config FILE, where FILE is a regular UTF-8 file"));
+        .orElseThrow(() ->
+            new BadInput(
+                "etcd.listen needs the etcd module; start the node with ./ariadne"
+                    + " server --config FILE, where FILE is a regular UTF-8 file"));
   }
 }

@@ -45,12 +45,9 @@ public record RestoreCheck(
     report
         .coverage()
         .gaps()
-        .forEach(
-            gap ->
-                warnings.accept(
-                    "the backup lacks "
-                        + gap
-                        + ", so the keys of the next snapshot were not checked"));
+        .forEach(gap ->
+            warnings.accept(
+                "the backup lacks " + gap + ", so the keys of the next snapshot were not checked"));
     return report;
   }
 

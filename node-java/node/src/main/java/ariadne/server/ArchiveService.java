@@ -312,13 +312,12 @@ final class ArchiveService {
 
   private <T> void enqueue(ArchiveJob<T> job, Consumer<T> onResult, Consumer<String> onFailure) {
     long queuedMillis = nowMillis();
-    jobs.add(
-        () -> {
-          archive.setTime(queuedMillis);
-          Runnable callback = run(job, onResult, onFailure);
-          ArchiveSummary after = archive.summary().with(HeightSet.of(1, hasRestoredState ? 1 : 0));
-          nodeThread.execute(() -> finish(after, callback));
-        });
+    jobs.add(() -> {
+      archive.setTime(queuedMillis);
+      Runnable callback = run(job, onResult, onFailure);
+      ArchiveSummary after = archive.summary().with(HeightSet.of(1, hasRestoredState ? 1 : 0));
+      nodeThread.execute(() -> finish(after, callback));
+    });
     if (jobs.size() == 1) {
       background.execute(jobs.getFirst());
     }
@@ -354,12 +353,11 @@ final class ArchiveService {
     }
     after.foreignDirectories().stream()
         .filter(name -> !view.foreignDirectories().contains(name))
-        .forEach(
-            name ->
-                LOG.warn(
-                    "archive/ had files that are not this member's; they are kept in archive/{},"
-                        + " and this node copies the blocks of its cluster that it lacks",
-                    name));
+        .forEach(name ->
+            LOG.warn(
+                "archive/ had files that are not this member's; they are kept in archive/{},"
+                    + " and this node copies the blocks of its cluster that it lacks",
+                name));
     HeightSet pruned = after.removed().minus(view.removed());
     if (!pruned.isEmpty() && retention.prunes()) {
       LOG.info("blocks {} are pruned from archive/", pruned);

@@ -511,16 +511,12 @@ final class ClientRequests {
     long end = clock.nanoTime() + 2 * limits.responseTimeoutMillis() * 1_000_000;
     pending
         .expiredWrites(end)
-        .forEach(
-            write ->
-                respond(
-                    write.client(), write.requestId(), new ClientResponse.OutcomeUnknown(reason)));
+        .forEach(write ->
+            respond(write.client(), write.requestId(), new ClientResponse.OutcomeUnknown(reason)));
     pending
         .expiredReads(end)
-        .forEach(
-            read ->
-                refuse(
-                    read.client(), read.requestId(), ClientResponse.RefusalCode.STOPPING, reason));
+        .forEach(read ->
+            refuse(read.client(), read.requestId(), ClientResponse.RefusalCode.STOPPING, reason));
   }
 
   private long deadlineNanos() {

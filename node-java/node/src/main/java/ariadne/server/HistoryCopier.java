@@ -365,12 +365,11 @@ final class HistoryCopier {
     if (receiver.received() == before || !part.hash().equals(firstBlock)) {
       throw new ChainException("a peer sent a wrong part of snapshot 1");
     } else if (receiver.isComplete()) {
-      receiver.publish(
-          state -> {
-            if (!archive.isRestoredState(state, firstBlock)) {
-              throw new IOException("it does not match block 1");
-            }
-          });
+      receiver.publish(state -> {
+        if (!archive.isRestoredState(state, firstBlock)) {
+          throw new IOException("it does not match block 1");
+        }
+      });
     }
     return receiver.isComplete();
   }

@@ -24,11 +24,10 @@ public record HistoryReplication(Map<String, ClientResponse.StatusReport> states
   public static CompletableFuture<Outcome<ClientResponse.StatusReport>> freshStatus(
       AriadneClient node) {
     return node.refetch(Long.MAX_VALUE - 1, Long.MAX_VALUE - 1)
-        .thenCompose(
-            outcome ->
-                outcome instanceof Outcome.Ok
-                    ? CompletableFuture.completedFuture(outcome)
-                    : node.status());
+        .thenCompose(outcome ->
+            outcome instanceof Outcome.Ok
+                ? CompletableFuture.completedFuture(outcome)
+                : node.status());
   }
 
   public NodeHistory of(String node) {
@@ -82,10 +81,9 @@ public record HistoryReplication(Map<String, ClientResponse.StatusReport> states
   /** The nodes that responded, but can't verify their blocks. */
   public List<String> unverifiedNodes() {
     return states.keySet().stream()
-        .filter(
-            node ->
-                states.get(node).has(StatusField.LOG_START)
-                    && StorageStatus.of(states.get(node)).isEmpty())
+        .filter(node ->
+            states.get(node).has(StatusField.LOG_START)
+                && StorageStatus.of(states.get(node)).isEmpty())
         .toList();
   }
 

@@ -426,11 +426,10 @@ public final class Node implements AutoCloseable {
   /** The members as this node has applied them, for a front end in the same process. */
   public CompletableFuture<ClientResponse.MemberList> knownMembers() {
     CompletableFuture<ClientResponse.MemberList> members = new CompletableFuture<>();
-    execute(
-        () ->
-            members.complete(
-                new ClientResponse.MemberList(
-                    stateMachine.store.clusterConfig(), directory.firstConfig())));
+    execute(() ->
+        members.complete(
+            new ClientResponse.MemberList(
+                stateMachine.store.clusterConfig(), directory.firstConfig())));
     return members;
   }
 

@@ -84,12 +84,10 @@ final class ReceiptSigner {
               ? signatureOf(attest.id())
               : enqueue(0, key -> new ClientResponse.MemberKey(key.verifier().toString()));
       waitingRequests++;
-      pending.thenAccept(
-          response -> {
-            waitingRequests--;
-            nodeThread.execute(
-                () -> respond.accept(response)); // A future would hide its exceptions.
-          });
+      pending.thenAccept(response -> {
+        waitingRequests--;
+        nodeThread.execute(() -> respond.accept(response)); // A future would hide its exceptions.
+      });
     } catch (ChainException | WireException e) {
       respond.accept(refusal(e.getMessage()));
     }

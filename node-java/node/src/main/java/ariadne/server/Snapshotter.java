@@ -243,17 +243,16 @@ final class Snapshotter {
             : stateMachine.replica.block(height).hash();
     environment
         .background()
-        .execute(
-            () -> {
-              try {
-                Snapshot done = write(height, hash, image);
-                if (done != null) {
-                  nodeThread.execute(() -> onWritten(done));
-                }
-              } catch (IOException | ChainException e) {
-                nodeThread.execute(() -> onWriteFailed(height, e));
-              }
-            });
+        .execute(() -> {
+          try {
+            Snapshot done = write(height, hash, image);
+            if (done != null) {
+              nodeThread.execute(() -> onWritten(done));
+            }
+          } catch (IOException | ChainException e) {
+            nodeThread.execute(() -> onWriteFailed(height, e));
+          }
+        });
     return "the snapshot of height " + height + " is being written";
   }
 
@@ -385,15 +384,14 @@ final class Snapshotter {
     busy = true;
     environment
         .background()
-        .execute(
-            () -> {
-              try {
-                removal.run();
-                nodeThread.execute(() -> onRemoved(removal));
-              } catch (ChainException e) {
-                nodeThread.execute(() -> failure = e);
-              }
-            });
+        .execute(() -> {
+          try {
+            removal.run();
+            nodeThread.execute(() -> onRemoved(removal));
+          } catch (ChainException e) {
+            nodeThread.execute(() -> failure = e);
+          }
+        });
   }
 
   private void onRemoved(SegmentRemoval removal) {

@@ -146,16 +146,14 @@ public class Watchers implements WatchService {
   @Override
   public CompletableFuture<WatchEvents> next(WatchQuery query) {
     CompletableFuture<WatchEvents> answer = new CompletableFuture<>();
-    nodeThread.accept(
-        () -> {
-          Cursor cursor =
-              join(query.fromRevision() == 0 ? query.from(seenRevision + 1) : query, answer);
-          answer.exceptionally(
-              cancellation -> {
-                nodeThread.accept(() -> leave(cursor, answer));
-                return null;
-              });
-        });
+    nodeThread.accept(() -> {
+      Cursor cursor =
+          join(query.fromRevision() == 0 ? query.from(seenRevision + 1) : query, answer);
+      answer.exceptionally(cancellation -> {
+        nodeThread.accept(() -> leave(cursor, answer));
+        return null;
+      });
+    });
     return answer;
   }
 

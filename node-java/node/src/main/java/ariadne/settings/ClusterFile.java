@@ -88,11 +88,10 @@ public record ClusterFile(
     properties.stringPropertyNames().stream()
         .filter(key -> key.startsWith(prefix))
         .sorted(Comparator.comparingInt(String::length).thenComparing(key -> key))
-        .forEach(
-            key ->
-                found.put(
-                    key.substring(prefix.length()),
-                    endpoint(key, key, properties.getProperty(key).trim()).address()));
+        .forEach(key ->
+            found.put(
+                key.substring(prefix.length()),
+                endpoint(key, key, properties.getProperty(key).trim()).address()));
     return found;
   }
 

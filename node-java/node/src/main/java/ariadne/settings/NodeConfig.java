@@ -419,16 +419,15 @@ public record NodeConfig(
       return members.stream()
           .filter(m -> m.name().equals(name))
           .findFirst()
-          .orElseThrow(
-              () ->
-                  new BadInput(
-                      "node="
-                          + name
-                          + " has no member."
-                          + name
-                          + (members.stream().anyMatch(m -> m.name().equalsIgnoreCase(name))
-                              ? "; capital letters count"
-                              : ", and no id= either, by which it would join")));
+          .orElseThrow(() ->
+              new BadInput(
+                  "node="
+                      + name
+                      + " has no member."
+                      + name
+                      + (members.stream().anyMatch(m -> m.name().equalsIgnoreCase(name))
+                          ? "; capital letters count"
+                          : ", and no id= either, by which it would join")));
     }
     if (!id.matches("[1-9]\\d{0,8}") || Integer.parseInt(id) <= members.size()) {
       throw new BadInput(
@@ -493,16 +492,15 @@ public record NodeConfig(
     List<Member> members = new ArrayList<>();
     cluster
         .members()
-        .forEach(
-            (name, address) -> {
-              for (Member other : members) {
-                if (address.equals(other.address())) {
-                  throw new BadInput(
-                      "member." + other.name() + " and member." + name + " are both at " + address);
-                }
-              }
-              members.add(new Member(members.size() + 1, name, address));
-            });
+        .forEach((name, address) -> {
+          for (Member other : members) {
+            if (address.equals(other.address())) {
+              throw new BadInput(
+                  "member." + other.name() + " and member." + name + " are both at " + address);
+            }
+          }
+          members.add(new Member(members.size() + 1, name, address));
+        });
     return List.copyOf(members);
   }
 

@@ -183,10 +183,8 @@ class StateAuditTest {
         .containsExactly(StateVerdict.DAMAGED);
     assertThat(audit(() -> List.of(new SnapshotCopy("n1", new BlockId(8, Hash.ZERO), copy.body()))))
         .containsExactly(StateVerdict.DIFFERS);
-    assertThatThrownBy(
-            () ->
-                audit(
-                    () -> List.of(new SnapshotCopy("n1", new BlockId(10, Hash.ZERO), copy.body()))))
+    assertThatThrownBy(() ->
+            audit(() -> List.of(new SnapshotCopy("n1", new BlockId(10, Hash.ZERO), copy.body()))))
         .hasMessageContaining("n1 has a later state");
   }
 

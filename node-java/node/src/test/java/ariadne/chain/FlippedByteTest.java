@@ -115,11 +115,10 @@ class FlippedByteTest {
         assertThat(store.block(height)).isEqualTo(blocks.get((int) height - 1));
       }
       List<CorruptRange> corruptRanges = store.startReport().corruptRanges();
-      corruptRanges.forEach(
-          d -> {
-            assertThat(d.file()).as(where).isEqualTo(file);
-            assertThat(d.offsetBytes()).as(where).isLessThanOrEqualTo(at);
-          });
+      corruptRanges.forEach(d -> {
+        assertThat(d.file()).as(where).isEqualTo(file);
+        assertThat(d.offsetBytes()).as(where).isLessThanOrEqualTo(at);
+      });
       boolean snapshot = file.toString().endsWith(".snap");
       outcome =
           snapshot

@@ -107,9 +107,8 @@ class ForeignFilesTest {
   private void assertAllKept() {
     assertThat(surviving).isNotEmpty();
     Map<String, byte[]> files = disk.copy();
-    surviving.forEach(
-        (name, bytes) ->
-            assertThat(files.values()).as(name).anyMatch(each -> Arrays.equals(each, bytes)));
+    surviving.forEach((name, bytes) ->
+        assertThat(files.values()).as(name).anyMatch(each -> Arrays.equals(each, bytes)));
   }
 
   @Test

@@ -85,12 +85,11 @@ class SnapshotsTest extends ChainTestBase {
     ChainVerification found;
     try (DirectoryReader reader = DirectoryReader.open(new LocalFileSystem(), directory)) {
       found =
-          reader.verify(
-              body -> {
-                if (Arrays.equals(body.readAllBytes(), body(4))) {
-                  throw new IOException("a part of 9 MiB");
-                }
-              });
+          reader.verify(body -> {
+            if (Arrays.equals(body.readAllBytes(), body(4))) {
+              throw new IOException("a part of 9 MiB");
+            }
+          });
     }
     assertThat(found.isIntact()).isFalse();
     assertThat(found.snapshots()).extracting(Snapshot::height).containsExactly(3L);
@@ -152,11 +151,10 @@ class SnapshotsTest extends ChainTestBase {
       assertThat(store.startReport().corruptRanges())
           .hasSize(1)
           .first()
-          .satisfies(
-              damage -> {
-                assertThat(damage.file()).isEqualTo(file);
-                assertThat(damage.description()).startsWith("a snapshot is damaged");
-              });
+          .satisfies(damage -> {
+            assertThat(damage.file()).isEqualTo(file);
+            assertThat(damage.description()).startsWith("a snapshot is damaged");
+          });
       assertThat(store.tip()).isEqualTo(9);
       assertThat(store.firstHeight()).isEqualTo(1);
     }
@@ -266,13 +264,11 @@ class SnapshotsTest extends ChainTestBase {
       Snapshot offered = snapshot(from, 7);
       SnapshotReceiver receiver = to.snapshots().receive(offered);
       receiver.add(0, from.snapshots().chunk(offered, 0, 1 << 20));
-      assertThatThrownBy(
-              () ->
-                  receiver.publish(
-                      body -> {
-                        assertThat(body.readAllBytes()).isEqualTo(body(7));
-                        throw new IOException("a part of 9 MiB");
-                      }))
+      assertThatThrownBy(() ->
+              receiver.publish(body -> {
+                assertThat(body.readAllBytes()).isEqualTo(body(7));
+                throw new IOException("a part of 9 MiB");
+              }))
           .isInstanceOf(SnapshotReceiver.CorruptTransferException.class)
           .hasMessageContaining("9 MiB");
       assertThat(to.snapshots().newest()).isNull();
@@ -288,12 +284,10 @@ class SnapshotsTest extends ChainTestBase {
       Snapshot offered = snapshot(store, 7);
       SnapshotReceiver receiver = store.snapshots().receive(offered);
       receiver.add(0, store.snapshots().chunk(offered, 0, 1 << 20));
-      assertThatThrownBy(
-              () ->
-                  receiver.publish(
-                      body -> {
-                        throw new NewerStateException(9, 8);
-                      }))
+      assertThatThrownBy(() ->
+              receiver.publish(body -> {
+                throw new NewerStateException(9, 8);
+              }))
           .isInstanceOf(NewerFormatException.class)
           .hasMessageContaining("state format 9, and this release reads up to 8; use the release");
     }

@@ -59,10 +59,9 @@ class StatusCommandTest {
         .hasSize(4)
         .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
     assertThat(output.out().lines().skip(1))
-        .allMatch(
-            line ->
-                line.matches(
-                    "n\\d    127.0.0.1:\\d+ +leader  0       0.1.1   0123456789ab  0     yes"));
+        .allMatch(line ->
+            line.matches(
+                "n\\d    127.0.0.1:\\d+ +leader  0       0.1.1   0123456789ab  0     yes"));
   }
 
   @Test

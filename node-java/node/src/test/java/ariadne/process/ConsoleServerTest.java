@@ -83,14 +83,13 @@ class ConsoleServerTest {
     loop =
         Thread.ofPlatform()
             .daemon()
-            .start(
-                () -> {
-                  try {
-                    node.run();
-                  } catch (Exception e) {
-                    throw new IllegalStateException(e);
-                  }
-                });
+            .start(() -> {
+              try {
+                node.run();
+              } catch (Exception e) {
+                throw new IllegalStateException(e);
+              }
+            });
     admin.start();
   }
 

@@ -165,11 +165,10 @@ class FullMemoryTest {
   private List<Map<String, String>> settled(ProcessCluster cluster) throws Exception {
     List<AriadneClient> each =
         IntStream.range(0, cluster.size())
-            .mapToObj(
-                node -> {
-                  assertThat(cluster.runs(node)).as("seed %d: n%d runs", seed, node + 1).isTrue();
-                  return cluster.clientOf(node);
-                })
+            .mapToObj(node -> {
+              assertThat(cluster.runs(node)).as("seed %d: n%d runs", seed, node + 1).isTrue();
+              return cluster.clientOf(node);
+            })
             .toList();
     List<Map<String, String>> states =
         ProcessCluster.await(

@@ -145,13 +145,12 @@ class ProcessClusterTest {
             () ->
                 each.stream()
                     .map(client -> ok(client.status()).entries())
-                    .map(
-                        entries ->
-                            entries.get("applied")
-                                + " "
-                                + entries.get("tip-hash")
-                                + " "
-                                + entries.get("state-hash"))
+                    .map(entries ->
+                        entries.get("applied")
+                            + " "
+                            + entries.get("tip-hash")
+                            + " "
+                            + entries.get("state-hash"))
                     .collect(Collectors.toSet()),
             all -> all.size() == 1);
     assertThat(states).as("seed %d: nodes settle", seed).hasSize(1);

@@ -68,15 +68,13 @@ class DiskSpaceWaitTest {
   void aKillWhileItWaitsLeavesNoPartialDirectory() throws Exception {
     for (int room = 0; room < 3; room++) {
       FullFileSystem volume = new FullFileSystem(room);
-      assertThatThrownBy(
-              () ->
-                  Rejoin.format(
-                      volume,
-                      config,
-                      new DiskSpaceWait(
-                          () -> {
-                            throw new IllegalStateException("killed");
-                          })))
+      assertThatThrownBy(() ->
+              Rejoin.format(
+                  volume,
+                  config,
+                  new DiskSpaceWait(() -> {
+                    throw new IllegalStateException("killed");
+                  })))
           .hasMessage("killed");
       assertThat(config.data()).doesNotExist();
     }

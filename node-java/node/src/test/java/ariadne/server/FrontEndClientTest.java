@@ -49,11 +49,10 @@ class FrontEndClientTest {
   private static List<Integer> lengths(Result result) {
     return ((Result.Committed) result)
         .result().results().stream()
-            .map(
-                each ->
-                    each instanceof RangeDeleteResult deleted
-                        ? deleted.previous().size()
-                        : ((RangeReadResult) each).keyValues().size())
+            .map(each ->
+                each instanceof RangeDeleteResult deleted
+                    ? deleted.previous().size()
+                    : ((RangeReadResult) each).keyValues().size())
             .toList();
   }
 

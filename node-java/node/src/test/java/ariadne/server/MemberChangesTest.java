@@ -124,13 +124,12 @@ class MemberChangesTest extends ThreeNodeFixture {
         "another leads",
         () ->
             cluster.nodes.values().stream()
-                .anyMatch(
-                    node ->
-                        node.stateMachine
-                                .store
-                                .clusterConfig()
-                                .member(node.stateMachine.replica.knownLeader())
-                            != null));
+                .anyMatch(node ->
+                    node.stateMachine
+                            .store
+                            .clusterConfig()
+                            .member(node.stateMachine.replica.knownLeader())
+                        != null));
     assertThat(members(cluster.leader())).hasSize(2).doesNotContain(leader);
   }
 

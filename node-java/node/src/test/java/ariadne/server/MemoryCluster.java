@@ -276,11 +276,10 @@ public final class MemoryCluster implements AutoCloseable {
 
   private String leading() {
     return nodes.entrySet().stream()
-        .filter(
-            each ->
-                !each.getValue().stateMachine.replica.leadingBallot().equals(Ballot.ZERO)
-                    && each.getValue().stateMachine.replica.knownLeader()
-                        == each.getValue().config.self().id())
+        .filter(each ->
+            !each.getValue().stateMachine.replica.leadingBallot().equals(Ballot.ZERO)
+                && each.getValue().stateMachine.replica.knownLeader()
+                    == each.getValue().config.self().id())
         .map(Map.Entry::getKey)
         .findFirst()
         .orElse(null);
@@ -303,18 +302,17 @@ public final class MemoryCluster implements AutoCloseable {
         new ClientLoop(
             clientCodec, transport, () -> network.nanos, random::nextLong, tasks::add, credentials);
     AriadneClient client = loop.client(settings);
-    clientLoops.add(
-        () -> {
-          List<Runnable> now = List.copyOf(tasks);
-          tasks.clear();
-          now.forEach(Runnable::run);
-          loop.tick();
-          try {
-            transport.poll(0);
-          } catch (IOException e) {
-            throw new AssertionError(e);
-          }
-        });
+    clientLoops.add(() -> {
+      List<Runnable> now = List.copyOf(tasks);
+      tasks.clear();
+      now.forEach(Runnable::run);
+      loop.tick();
+      try {
+        transport.poll(0);
+      } catch (IOException e) {
+        throw new AssertionError(e);
+      }
+    });
     return client;
   }
 
@@ -331,14 +329,13 @@ public final class MemoryCluster implements AutoCloseable {
 
   /** Also polls the transport of a fake node. */
   void addFakeNode(Transport transport) {
-    clientLoops.add(
-        () -> {
-          try {
-            transport.poll(0);
-          } catch (IOException e) {
-            throw new AssertionError(e);
-          }
-        });
+    clientLoops.add(() -> {
+      try {
+        transport.poll(0);
+      } catch (IOException e) {
+        throw new AssertionError(e);
+      }
+    });
   }
 
   public static ClientSettings settings(List<String> names) {

@@ -75,12 +75,11 @@ public final class MemoryNetwork {
       here.connect(there);
       there.connect(here);
       remote.arrives(() -> remote.listener.onAccepted(there));
-      arrives(
-          () -> {
-            if (here.isOpen()) {
-              handler.onConnected(here);
-            }
-          });
+      arrives(() -> {
+        if (here.isOpen()) {
+          handler.onConnected(here);
+        }
+      });
       return here;
     }
 

@@ -258,10 +258,9 @@ class ReceiptSignerTest extends ThreeNodeFixture {
   @Test
   void aRequestThatCannotBeSignedIsRefused() throws Exception {
     StalledSigner stalled =
-        new StalledSigner(
-            () -> {
-              throw new IllegalStateException("broken");
-            });
+        new StalledSigner(() -> {
+          throw new IllegalStateException("broken");
+        });
     assertThat(stalled.ask(new ClientRequest.Attest(new OperationId(1, 1)), 1))
         .asString()
         .contains("no result");

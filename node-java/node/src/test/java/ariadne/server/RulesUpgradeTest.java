@@ -83,10 +83,9 @@ class RulesUpgradeTest {
     cluster.ok(cluster.client(MemoryCluster.settings(List.of("n1"))).put(key(), key()));
     assertThat(rules("n1")).isEqualTo(ExecutionRules.NEWEST);
     assertThat(cluster.nodes.get("n1").stateMachine.store.image().rules().changes().getFirst())
-        .satisfies(
-            change ->
-                assertThat(change.since())
-                    .isLessThan(cluster.nodes.get("n1").stateMachine.store.get(key()).written()));
+        .satisfies(change ->
+            assertThat(change.since())
+                .isLessThan(cluster.nodes.get("n1").stateMachine.store.get(key()).written()));
   }
 
   private static Bytes key() {

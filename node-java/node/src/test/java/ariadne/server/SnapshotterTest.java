@@ -125,14 +125,13 @@ class SnapshotterTest {
       Map<Long, List<String>> writers = new TreeMap<>();
       for (int i = 0; i < 40; i++) {
         all.ok(writer.put(bytes("k"), bytes("" + i)));
-        all.nodes.forEach(
-            (name, node) -> {
-              long height = node.snapshotter.newestHeight();
-              List<String> names = writers.computeIfAbsent(height, h -> new ArrayList<>());
-              if (!names.contains(name)) {
-                names.add(name);
-              }
-            });
+        all.nodes.forEach((name, node) -> {
+          long height = node.snapshotter.newestHeight();
+          List<String> names = writers.computeIfAbsent(height, h -> new ArrayList<>());
+          if (!names.contains(name)) {
+            names.add(name);
+          }
+        });
       }
       writers.remove(0L);
       assertThat(writers.values()).hasSizeBetween(15, 25).allMatch(names -> names.size() == 1);

@@ -155,13 +155,8 @@ final class StateText {
             .map(each -> " " + each.id() + "=" + each.name() + "@" + each.address())
             .collect(Collectors.joining())
         + members.learners().stream()
-            .map(
-                each ->
-                    " "
-                        + each.id()
-                        + "@"
-                        + each.address()
-                        + (each.awaitsPromotion() ? " waits" : ""))
+            .map(each ->
+                " " + each.id() + "@" + each.address() + (each.awaitsPromotion() ? " waits" : ""))
             .collect(Collectors.joining());
   }
 }

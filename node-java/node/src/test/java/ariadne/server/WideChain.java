@@ -342,9 +342,8 @@ final class WideChain implements AutoCloseable {
     RangeRead count = new RangeRead(all, 0, 0, false, true, RevisionFilter.NONE, SortOrder.BY_KEY);
     Compare isNew = Compare.number(all, CompareTarget.VERSION, Relation.EQUAL, 0);
     appendLongest(reads -> Txn.of(repeated(count, reads)));
-    appendLongest(
-        compares ->
-            new Txn(Stream.generate(() -> isNew).limit(compares).toList(), List.of(), List.of()));
+    appendLongest(compares ->
+        new Txn(Stream.generate(() -> isNew).limit(compares).toList(), List.of(), List.of()));
     appendLongest(deletes -> Txn.of(repeated(new RangeDelete(all, false), deletes)));
   }
 

@@ -115,10 +115,9 @@ class ClientLimitsTest {
       for (Socket each : new Socket[] {first, second, third}) {
         each.getOutputStream().write(frameStart(1));
       }
-      loopback.pollUntil(
-          () ->
-              server.accepted.size() == 3
-                  && server.accepted.stream().allMatch(c -> bufferedBytes(c) > 0));
+      loopback.pollUntil(() ->
+          server.accepted.size() == 3
+              && server.accepted.stream().allMatch(c -> bufferedBytes(c) > 0));
       assertThat(server.accepted).allMatch(c -> bufferedBytes(c) <= 8 << 10);
       assertThat(server.closed).isEmpty();
     }
@@ -129,10 +128,9 @@ class ClientLimitsTest {
     try (Socket small = dial();
         Socket large = dial()) {
       small.getOutputStream().write(frameStart(200_000));
-      loopback.pollUntil(
-          () ->
-              server.accepted.size() == 2
-                  && server.accepted.stream().anyMatch(c -> bufferedBytes(c) >= 200_000));
+      loopback.pollUntil(() ->
+          server.accepted.size() == 2
+              && server.accepted.stream().anyMatch(c -> bufferedBytes(c) >= 200_000));
       large.getOutputStream().write(frameStart(MIB - 10));
       loopback.pollUntil(() -> !server.closed.isEmpty());
       assertThat(server.closed).hasSize(1);
@@ -155,11 +153,10 @@ class ClientLimitsTest {
         many.add(dialFrom("127.0.0.2"));
         many.getLast().getOutputStream().write(frameStart(100_000));
         int count = i + 2;
-        loopback.pollUntil(
-            () ->
-                !server.closed.isEmpty()
-                    || server.accepted.size() == count
-                        && bufferedBytes(server.accepted.getLast()) >= 100_000);
+        loopback.pollUntil(() ->
+            !server.closed.isEmpty()
+                || server.accepted.size() == count
+                    && bufferedBytes(server.accepted.getLast()) >= 100_000);
       }
       assertThat(server.closed).hasSize(1);
       assertThat(server.accepted.getFirst().isOpen()).isTrue();

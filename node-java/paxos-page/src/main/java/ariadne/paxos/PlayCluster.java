@@ -140,12 +140,11 @@ final class PlayCluster {
   private boolean isSettled() {
     return IntStream.rangeClosed(1, SIZE)
         .filter(self -> replica(self).leader != null)
-        .anyMatch(
-            leader ->
-                IntStream.rangeClosed(1, SIZE)
-                    .filter(peer -> linked(leader, peer) && !halted(peer))
-                    .mapToObj(peer -> replica(peer).acceptorState())
-                    .allMatch(replica(leader).acceptorState()::equals));
+        .anyMatch(leader ->
+            IntStream.rangeClosed(1, SIZE)
+                .filter(peer -> linked(leader, peer) && !halted(peer))
+                .mapToObj(peer -> replica(peer).acceptorState())
+                .allMatch(replica(leader).acceptorState()::equals));
   }
 
   /** One clock ticks. So no two nodes lose their patience at once. */

@@ -22,10 +22,9 @@ final class TimeStory {
       }
     }
     return effects.stream()
-        .flatMap(
-            each ->
-                each.output().messages().stream()
-                    .flatMap(envelope -> told(each.node(), envelope).stream()))
+        .flatMap(each ->
+            each.output().messages().stream()
+                .flatMap(envelope -> told(each.node(), envelope).stream()))
         .findFirst()
         .orElseGet(() -> nothing(cluster));
   }

@@ -144,12 +144,11 @@ class Acceptor {
    */
   boolean contradictsLearned(List<Block> blocks) {
     return blocks.stream()
-        .anyMatch(
-            block ->
-                block.height() > chain.decidedByOwnAccepts()
-                    && block.height() <= chain.decided()
-                    && block.height() >= chain.firstHeight()
-                    && !chain.holds(block.height(), block.hash()));
+        .anyMatch(block ->
+            block.height() > chain.decidedByOwnAccepts()
+                && block.height() <= chain.decided()
+                && block.height() >= chain.firstHeight()
+                && !chain.holds(block.height(), block.hash()));
   }
 
   /** Requires that blocks up to a height equal those held here, where these are not compacted. */

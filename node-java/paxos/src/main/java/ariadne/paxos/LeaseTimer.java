@@ -157,9 +157,8 @@ public class LeaseTimer<L> {
   public final List<L> takeExpired(int most) {
     List<L> expired =
         byProbe.values().stream()
-            .flatMap(
-                renewed ->
-                    renewed.byTtlMillis.headMap(elapsedMillis(renewed), true).values().stream())
+            .flatMap(renewed ->
+                renewed.byTtlMillis.headMap(elapsedMillis(renewed), true).values().stream())
             .flatMap(Set::stream)
             .limit(most)
             .toList();

@@ -264,9 +264,8 @@ public class Replica {
     leader = newLeader(won.ballot);
     leader.begin(election.now());
     readIndex = newReadIndex(won.ballot);
-    won.promises.forEach(
-        (peer, state) ->
-            leader.sync(peer, state, Math.min(state.decided(), acceptor.chain.decided())));
+    won.promises.forEach((peer, state) ->
+        leader.sync(peer, state, Math.min(state.decided(), acceptor.chain.decided())));
   }
 
   private void onNack(int from, Message.Nack m) {

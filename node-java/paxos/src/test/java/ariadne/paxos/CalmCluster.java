@@ -48,11 +48,10 @@ final class CalmCluster {
     }
     return "the nodes never come to rest: "
         + members().stream()
-            .map(
-                member ->
-                    member.settings.self()
-                        + (member.recovering() ? " recovering, " : " ")
-                        + MessageFormatter.of(member.acceptorState()))
+            .map(member ->
+                member.settings.self()
+                    + (member.recovering() ? " recovering, " : " ")
+                    + MessageFormatter.of(member.acceptorState()))
             .toList();
   }
 

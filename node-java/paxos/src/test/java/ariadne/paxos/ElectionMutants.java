@@ -91,13 +91,12 @@ public final class ElectionMutants {
 
   /** A Prepare does not say which blocks the candidate holds. */
   static ReplicaRules prepareNamesNoBlocks() {
-    return ProtocolMutant.candidate(
-        (ballot, settings, acceptor, out) ->
-            new Candidate(ballot, settings, acceptor, out) {
-              @Override
-              Message.Prepare prepare() {
-                return new Message.Prepare(ballot, acceptor.chain.decided(), List.of(), true);
-              }
-            });
+    return ProtocolMutant.candidate((ballot, settings, acceptor, out) ->
+        new Candidate(ballot, settings, acceptor, out) {
+          @Override
+          Message.Prepare prepare() {
+            return new Message.Prepare(ballot, acceptor.chain.decided(), List.of(), true);
+          }
+        });
   }
 }

@@ -109,15 +109,14 @@ public final class LeaderMutants {
   }
 
   private static ReplicaRules countsOwnAcceptBeforeForce() {
-    return leader(
-        (ballot, settings, acceptor, hasher, out) ->
-            new Leader(ballot, settings, acceptor, hasher, out) {
-              @Override
-              void flush() {
-                onForced();
-                super.flush();
-              }
-            });
+    return leader((ballot, settings, acceptor, hasher, out) ->
+        new Leader(ballot, settings, acceptor, hasher, out) {
+          @Override
+          void flush() {
+            onForced();
+            super.flush();
+          }
+        });
   }
 
   /** A node leads under its old ballot after a restart. */
@@ -156,39 +155,37 @@ public final class LeaderMutants {
   }
 
   private static ReplicaRules decidesWith(IntUnaryOperator enough) {
-    return leader(
-        (ballot, settings, acceptor, hasher, out) ->
-            new Leader(ballot, settings, acceptor, hasher, out) {
-              @Override
-              void advanceDecided() {
-                int members = acceptor.chain.voters().members().size();
-                long[] heights = new long[members];
-                int i = 0;
-                for (FollowerProgress progress : followers().values()) {
-                  heights[i++] = progress.matchHeight;
-                }
-                heights[i] = forcedHeight();
-                Arrays.sort(heights);
-                long height = heights[members - enough.applyAsInt(members)];
-                if (height >= firstOwnHeight && height <= acceptor.chain.tip()) {
-                  acceptor.chain.decide(height);
-                }
-              }
-            });
+    return leader((ballot, settings, acceptor, hasher, out) ->
+        new Leader(ballot, settings, acceptor, hasher, out) {
+          @Override
+          void advanceDecided() {
+            int members = acceptor.chain.voters().members().size();
+            long[] heights = new long[members];
+            int i = 0;
+            for (FollowerProgress progress : followers().values()) {
+              heights[i++] = progress.matchHeight;
+            }
+            heights[i] = forcedHeight();
+            Arrays.sort(heights);
+            long height = heights[members - enough.applyAsInt(members)];
+            if (height >= firstOwnHeight && height <= acceptor.chain.tip()) {
+              acceptor.chain.decide(height);
+            }
+          }
+        });
   }
 
   /** A leader decides what it has forced itself. */
   public static ReplicaRules decidesAlone() {
-    return leader(
-        (ballot, settings, acceptor, hasher, out) ->
-            new Leader(ballot, settings, acceptor, hasher, out) {
-              @Override
-              void advanceDecided() {
-                if (forcedHeight() >= firstOwnHeight) {
-                  acceptor.chain.decide(forcedHeight());
-                }
-              }
-            });
+    return leader((ballot, settings, acceptor, hasher, out) ->
+        new Leader(ballot, settings, acceptor, hasher, out) {
+          @Override
+          void advanceDecided() {
+            if (forcedHeight() >= firstOwnHeight) {
+              acceptor.chain.decide(forcedHeight());
+            }
+          }
+        });
   }
 
   private static class BelievesAnyBallot extends Acceptor {

@@ -41,9 +41,8 @@ class LeadingRulesTest {
     assertThat(testbed.replica.knownLeader()).isZero();
     assertThat(testbed.output.messages())
         .hasSize(2)
-        .allMatch(
-            envelope ->
-                envelope.message() instanceof Message.Heartbeat beat && !beat.seesHealthyLeader());
+        .allMatch(envelope ->
+            envelope.message() instanceof Message.Heartbeat beat && !beat.seesHealthyLeader());
   }
 
   @Test

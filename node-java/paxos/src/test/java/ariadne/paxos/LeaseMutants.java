@@ -25,14 +25,13 @@ public final class LeaseMutants {
             "the numbers of probes are used again by the next leader", anyBallotsClocks()),
         new LeaseMutant(
             "the answer to a probe before the renewal counts",
-            timer(
-                (ballot, voters) ->
-                    new LeaseTimer<>(ballot, voters) {
-                      @Override
-                      long firstProbeAfterNow() {
-                        return 0;
-                      }
-                    })),
+            timer((ballot, voters) ->
+                new LeaseTimer<>(ballot, voters) {
+                  @Override
+                  long firstProbeAfterNow() {
+                    return 0;
+                  }
+                })),
         new LeaseMutant("one clock ends a lease", timer(LeaseMutants::endingByOneClock)),
         new LeaseMutant(
             "a renewal does not wait for the outcome of a proposed end",

@@ -53,11 +53,10 @@ class LeaseRulesTest {
   void aLeaseEndsEarlyWithoutARule(LeaseMutants.LeaseMutant mutant) {
     LongStream early =
         LongStream.rangeClosed(1, MUTANT_RUNS)
-            .filter(
-                seed -> {
-                  long held = new LeaseRun(mutant.rules(), seed).heldMillis();
-                  return held >= 0 && held < LeaseRun.TTL_MILLIS;
-                });
+            .filter(seed -> {
+              long held = new LeaseRun(mutant.rules(), seed).heldMillis();
+              return held >= 0 && held < LeaseRun.TTL_MILLIS;
+            });
     long seed = early.findFirst().orElse(0);
     System.out.println("seed " + seed);
     assertThat(seed).as("the first seed with a lease that ends early").isPositive();

@@ -117,16 +117,15 @@ class ModelReplica extends ReplicaRules.RuledReplica {
       Map<Integer, List<Object>> followers = new TreeMap<>();
       leader
           .followers()
-          .forEach(
-              (peer, p) ->
-                  followers.put(
-                      peer,
-                      List.of(
-                          p.matchHeight,
-                          p.streaming,
-                          p.streaming ? p.sentHeight : 0,
-                          p.streaming ? p.sentDecided : 0,
-                          p.recoveryId)));
+          .forEach((peer, p) ->
+              followers.put(
+                  peer,
+                  List.of(
+                      p.matchHeight,
+                      p.streaming,
+                      p.streaming ? p.sentHeight : 0,
+                      p.streaming ? p.sentDecided : 0,
+                      p.recoveryId)));
       key.add(followers);
       key.add(
           List.of(

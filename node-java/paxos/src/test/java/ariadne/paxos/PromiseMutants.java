@@ -68,20 +68,19 @@ public final class PromiseMutants {
   }
 
   private static ReplicaRules chosenBy(Comparator<AcceptorState> order) {
-    return ProtocolMutant.candidate(
-        (ballot, settings, acceptor, out) ->
-            new Candidate(ballot, settings, acceptor, out) {
-              @Override
-              AcceptorState bestChain(AcceptorState own, Map<Integer, AcceptorState> others) {
-                AcceptorState best = own;
-                for (AcceptorState other : others.values()) {
-                  if (order.compare(other, best) > 0) {
-                    best = other;
-                  }
-                }
-                return best;
+    return ProtocolMutant.candidate((ballot, settings, acceptor, out) ->
+        new Candidate(ballot, settings, acceptor, out) {
+          @Override
+          AcceptorState bestChain(AcceptorState own, Map<Integer, AcceptorState> others) {
+            AcceptorState best = own;
+            for (AcceptorState other : others.values()) {
+              if (order.compare(other, best) > 0) {
+                best = other;
               }
-            });
+            }
+            return best;
+          }
+        });
   }
 
   private static final class IgnoresOwnChain extends Candidate {

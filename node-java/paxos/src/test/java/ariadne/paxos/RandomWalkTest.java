@@ -313,15 +313,14 @@ class RandomWalkTest {
 
     private List<String> nodeStates() {
       return IntStream.rangeClosed(1, cluster.size)
-          .mapToObj(
-              n -> {
-                Replica replica = cluster.node(n).replica;
-                return n
-                    + (replica.recovering() ? " recovering, " : " ")
-                    + MessageFormatter.of(replica.acceptorState())
-                    + " of "
-                    + replica.voters();
-              })
+          .mapToObj(n -> {
+            Replica replica = cluster.node(n).replica;
+            return n
+                + (replica.recovering() ? " recovering, " : " ")
+                + MessageFormatter.of(replica.acceptorState())
+                + " of "
+                + replica.voters();
+          })
           .toList();
     }
 

@@ -72,57 +72,53 @@ public final class ReadMutants {
 
   /** A leader answers without asking whether it still leads. */
   public static ReplicaRules unconfirmedReads() {
-    return readIndex(
-        (ballot, settings, voters, out) ->
-            new ReadIndex(ballot, settings, voters, out) {
-              @Override
-              void startRound(boolean established, long decided) {
-                super.startRound(established, decided);
-                voters.members().forEach(member -> onProbeResponse(member, round));
-              }
-            });
+    return readIndex((ballot, settings, voters, out) ->
+        new ReadIndex(ballot, settings, voters, out) {
+          @Override
+          void startRound(boolean established, long decided) {
+            super.startRound(established, decided);
+            voters.members().forEach(member -> onProbeResponse(member, round));
+          }
+        });
   }
 
   /** When a leader steps down, waiting reads get its last read index. */
   public static ReplicaRules indexAfterItsBallot() {
-    return readIndex(
-        (ballot, settings, voters, out) ->
-            new ReadIndex(ballot, settings, voters, out) {
-              @Override
-              void dropAll() {
-                inRound.addAll(waiting);
-                waiting.clear();
-                voters.members().forEach(member -> onProbeResponse(member, round));
-                super.dropAll();
-              }
-            });
+    return readIndex((ballot, settings, voters, out) ->
+        new ReadIndex(ballot, settings, voters, out) {
+          @Override
+          void dropAll() {
+            inRound.addAll(waiting);
+            waiting.clear();
+            voters.members().forEach(member -> onProbeResponse(member, round));
+            super.dropAll();
+          }
+        });
   }
 
   /** A leader answers before it has decided a block of its own ballot. */
   public static ReplicaRules readsBeforeOwnBlock() {
-    return readIndex(
-        (ballot, settings, voters, out) ->
-            new ReadIndex(ballot, settings, voters, out) {
-              @Override
-              void startRound(boolean established, long decided) {
-                super.startRound(true, decided);
-              }
-            });
+    return readIndex((ballot, settings, voters, out) ->
+        new ReadIndex(ballot, settings, voters, out) {
+          @Override
+          void startRound(boolean established, long decided) {
+            super.startRound(true, decided);
+          }
+        });
   }
 
   /** A read joins the round of probes that is under way. */
   public static ReplicaRules readsJoinRound() {
-    return readIndex(
-        (ballot, settings, voters, out) ->
-            new ReadIndex(ballot, settings, voters, out) {
-              @Override
-              void add(int node, long id) {
-                if (inRound.isEmpty()) {
-                  super.add(node, id);
-                } else {
-                  inRound.add(new WaitingRead(node, id));
-                }
-              }
-            });
+    return readIndex((ballot, settings, voters, out) ->
+        new ReadIndex(ballot, settings, voters, out) {
+          @Override
+          void add(int node, long id) {
+            if (inRound.isEmpty()) {
+              super.add(node, id);
+            } else {
+              inRound.add(new WaitingRead(node, id));
+            }
+          }
+        });
   }
 }

@@ -75,15 +75,14 @@ public final class SyncMutants {
    * again. No state is wrong, so only the simulator can see it.
    */
   public static ReplicaRules syncsWithoutEnd() {
-    return LeaderMutants.leader(
-        (ballot, settings, acceptor, hasher, out) ->
-            new Leader(ballot, settings, acceptor, hasher, out) {
-              @Override
-              void onHeartbeatResponse(int from, AcceptorState state, boolean canVote) {
-                boolean complete = followers().get(from).retries == 0;
-                super.onHeartbeatResponse(from, state, canVote && complete);
-              }
-            });
+    return LeaderMutants.leader((ballot, settings, acceptor, hasher, out) ->
+        new Leader(ballot, settings, acceptor, hasher, out) {
+          @Override
+          void onHeartbeatResponse(int from, AcceptorState state, boolean canVote) {
+            boolean complete = followers().get(from).retries == 0;
+            super.onHeartbeatResponse(from, state, canVote && complete);
+          }
+        });
   }
 
   private static class AdoptsWithoutBallot extends Acceptor {

@@ -51,29 +51,26 @@ public final class Certificate {
       certificate.put(
           Keyword.of("orders"),
           report.orders().stream()
-              .map(
-                  order ->
-                      order.stream()
-                          .filter(call -> !call.isStartValue())
-                          .map(Certificate::index)
-                          .toList())
+              .map(order ->
+                  order.stream()
+                      .filter(call -> !call.isStartValue())
+                      .map(Certificate::index)
+                      .toList())
               .toList());
       return Optional.of(Edn.print(certificate));
     }
     return report.failures().stream()
         .map(failure -> failure.verdict())
         .filter(Verdict.Invalid.class::isInstance)
-        .map(
-            verdict ->
-                proof(history, model, ((Verdict.Invalid) verdict).counterexample(), startValue))
+        .map(verdict ->
+            proof(history, model, ((Verdict.Invalid) verdict).counterexample(), startValue))
         .flatMap(Optional::stream)
         .findFirst()
-        .map(
-            proof -> {
-              certificate.put(Keyword.of("valid?"), false);
-              certificate.put(Keyword.of("proof"), proof.stream().map(Certificate::form).toList());
-              return Edn.print(certificate);
-            });
+        .map(proof -> {
+          certificate.put(Keyword.of("valid?"), false);
+          certificate.put(Keyword.of("proof"), proof.stream().map(Certificate::form).toList());
+          return Edn.print(certificate);
+        });
   }
 
   /** What registers began with: the orders of a valid history have it as their first write. */

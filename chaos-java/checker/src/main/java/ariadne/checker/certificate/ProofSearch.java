@@ -206,22 +206,20 @@ final class ProofSearch {
   private boolean tookEffect(Call call) {
     return call.certain()
         || effect(call).writes.entrySet().stream()
-            .anyMatch(
-                write ->
-                    write.getValue().stream()
-                        .anyMatch(value -> seen.contains(new Cell(write.getKey(), value))));
+            .anyMatch(write ->
+                write.getValue().stream()
+                    .anyMatch(value -> seen.contains(new Cell(write.getKey(), value))));
   }
 
   private List<Cell> seenBy(Effect effect) {
     List<Cell> cells = new ArrayList<>();
-    effect.reads.forEach(
-        (key, value) -> {
-          if (lists) {
-            elements(value).forEach(element -> cells.add(new Cell(key, element)));
-          } else {
-            cells.add(new Cell(key, value));
-          }
-        });
+    effect.reads.forEach((key, value) -> {
+      if (lists) {
+        elements(value).forEach(element -> cells.add(new Cell(key, element)));
+      } else {
+        cells.add(new Cell(key, value));
+      }
+    });
     return cells;
   }
 

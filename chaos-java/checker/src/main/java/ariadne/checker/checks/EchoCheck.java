@@ -21,18 +21,17 @@ final class EchoCheck implements KeyCheck {
     return Calls.paired(ops).stream()
         .filter(call -> call.certain() && !Objects.equals(call.invocation().value(), answer(call)))
         .findFirst()
-        .map(
-            call ->
-                Counterexample.ofKey(
-                    key,
-                    AnomalyKind.VALUE_FROM_NOWHERE,
-                    "process %s sent %s and got %s back"
-                        .formatted(
-                            call.invocation().process(),
-                            CallFormatter.value(call.invocation().value()),
-                            CallFormatter.value(answer(call))),
-                    call,
-                    List.of()));
+        .map(call ->
+            Counterexample.ofKey(
+                key,
+                AnomalyKind.VALUE_FROM_NOWHERE,
+                "process %s sent %s and got %s back"
+                    .formatted(
+                        call.invocation().process(),
+                        CallFormatter.value(call.invocation().value()),
+                        CallFormatter.value(answer(call))),
+                call,
+                List.of()));
   }
 
   private static Object answer(Call call) {

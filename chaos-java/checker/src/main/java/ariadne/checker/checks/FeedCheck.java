@@ -210,11 +210,10 @@ public final class FeedCheck implements KeyCheck {
       uncertain.stream()
           .filter(event::isSameAs)
           .findFirst()
-          .ifPresent(
-              change -> {
-                uncertain.remove(change);
-                changes.put(message.revision(), change);
-              });
+          .ifPresent(change -> {
+            uncertain.remove(change);
+            changes.put(message.revision(), change);
+          });
     }
     FeedChange known = changes.get(message.revision());
     if (known == null || !known.isSameAs(event)) {

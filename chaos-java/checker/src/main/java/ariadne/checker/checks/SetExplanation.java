@@ -130,11 +130,10 @@ final class SetExplanation {
         reads.stream()
             .filter(read -> SetOrder.elements(read).contains(element))
             .min(Comparator.comparingInt(Call::start))
-            .map(
-                read ->
-                    read.start() > lackingRead.start()
-                        ? "; a later read has it again"
-                        : "; another read has it")
+            .map(read ->
+                read.start() > lackingRead.start()
+                    ? "; a later read has it again"
+                    : "; another read has it")
             .orElse("; no read ever has it");
     if (lackingRead == earlier) {
       return of(
@@ -178,10 +177,8 @@ final class SetExplanation {
   private Call readWithout(Object element, Call add) {
     Object newer = ((Action.Add) add.action()).element();
     return reads.stream()
-        .filter(
-            read ->
-                SetOrder.elements(read).contains(newer)
-                    && !SetOrder.elements(read).contains(element))
+        .filter(read ->
+            SetOrder.elements(read).contains(newer) && !SetOrder.elements(read).contains(element))
         .findFirst()
         .orElseThrow();
   }

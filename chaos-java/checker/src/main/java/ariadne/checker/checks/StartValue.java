@@ -56,11 +56,10 @@ public final class StartValue {
             shows(call)
                 || call.action() instanceof Action.CompareAndSet && call.valueBefore() != null;
     return usualValuesSeen(keys, mayShow).stream()
-        .filter(
-            value ->
-                keys.stream()
-                    .flatMap(key -> key.failedUpdates().stream())
-                    .noneMatch(failed -> failed.writes(value)))
+        .filter(value ->
+            keys.stream()
+                .flatMap(key -> key.failedUpdates().stream())
+                .noneMatch(failed -> failed.writes(value)))
         .toList();
   }
 
@@ -119,12 +118,11 @@ public final class StartValue {
             .min()
             .orElse(Call.NEVER);
     return key.calls().stream()
-        .anyMatch(
-            call ->
-                shows(call)
-                    && value.equals(call.valueBefore())
-                    && call.end() < firstWrite
-                    && call.start() < firstReplaced);
+        .anyMatch(call ->
+            shows(call)
+                && value.equals(call.valueBefore())
+                && call.end() < firstWrite
+                && call.start() < firstReplaced);
   }
 
   /**

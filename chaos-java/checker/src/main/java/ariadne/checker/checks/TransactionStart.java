@@ -52,20 +52,17 @@ public final class TransactionStart {
     Map<Object, Integer> written = firstWrites(history.calls().stream(), value);
     return history.withCalls(
         history.calls().stream()
-            .map(
-                call ->
-                    call.withAction(
-                        new Action.TransactionSteps(
-                            steps(call).stream()
-                                .map(
-                                    step ->
-                                        step.isRead()
-                                                && value.equals(step.value())
-                                                && call.end()
-                                                    < written.getOrDefault(step.key(), Call.NEVER)
-                                            ? new Step(step.kind(), step.key(), null)
-                                            : step)
-                                .toList())))
+            .map(call ->
+                call.withAction(
+                    new Action.TransactionSteps(
+                        steps(call).stream()
+                            .map(step ->
+                                step.isRead()
+                                        && value.equals(step.value())
+                                        && call.end() < written.getOrDefault(step.key(), Call.NEVER)
+                                    ? new Step(step.kind(), step.key(), null)
+                                    : step)
+                            .toList())))
             .toList());
   }
 
@@ -96,11 +93,10 @@ public final class TransactionStart {
   /** Where the first write of a value to each key began. */
   private static Map<Object, Integer> firstWrites(Stream<Call> calls, Object value) {
     Map<Object, Integer> places = new HashMap<>();
-    calls.forEach(
-        call ->
-            steps(call).stream()
-                .filter(step -> !step.isRead() && value.equals(step.value()))
-                .forEach(step -> places.merge(step.key(), call.start(), Math::min)));
+    calls.forEach(call ->
+        steps(call).stream()
+            .filter(step -> !step.isRead() && value.equals(step.value()))
+            .forEach(step -> places.merge(step.key(), call.start(), Math::min)));
     return places;
   }
 

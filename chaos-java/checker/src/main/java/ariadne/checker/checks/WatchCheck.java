@@ -156,16 +156,15 @@ final class WatchCheck implements KeyCheck {
     return order.values().stream()
         .filter(event -> writeOf(event) == null || hasFailed(writeOf(event)))
         .findFirst()
-        .flatMap(
-            event ->
-                wrong(
-                    AnomalyKind.VALUE_FROM_NOWHERE,
-                    event.call(),
-                    writeOf(event) == null ? List.of() : List.of(writeOf(event)),
-                    "watcher %s saw %s, %s",
-                    event.watcher(),
-                    event.value(),
-                    writeOf(event) == null ? "which nobody wrote" : "whose write had failed"));
+        .flatMap(event ->
+            wrong(
+                AnomalyKind.VALUE_FROM_NOWHERE,
+                event.call(),
+                writeOf(event) == null ? List.of() : List.of(writeOf(event)),
+                "watcher %s saw %s, %s",
+                event.watcher(),
+                event.value(),
+                writeOf(event) == null ? "which nobody wrote" : "whose write had failed"));
   }
 
   private Call writeOf(SeenWrite event) {

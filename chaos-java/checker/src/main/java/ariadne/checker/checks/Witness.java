@@ -99,11 +99,9 @@ public final class Witness {
       } else if (call.action() instanceof Action.TransactionSteps transaction) {
         transaction.steps().stream()
             .filter(Step::isRead)
-            .forEach(
-                step ->
-                    addRead(
-                        valuesRead.computeIfAbsent(step.key(), key -> new HashSet<>()),
-                        step.value()));
+            .forEach(step ->
+                addRead(
+                    valuesRead.computeIfAbsent(step.key(), key -> new HashSet<>()), step.value()));
       }
     }
     return valuesRead;

@@ -147,10 +147,9 @@ final class ZoneExplanation {
       // Not always `late`: the cas may have returned after an operation that saw its value.
       Call replacement =
           chain.stream()
-              .filter(
-                  call ->
-                      call.action() instanceof Action.CompareAndSet cas
-                          && Objects.equals(cas.expected(), staleValue))
+              .filter(call ->
+                  call.action() instanceof Action.CompareAndSet cas
+                      && Objects.equals(cas.expected(), staleValue))
               .findFirst()
               .orElseThrow();
       return of(
@@ -398,13 +397,12 @@ final class ZoneExplanation {
             .filter(observes)
             .min(Comparator.comparing((Call call) -> !call.certain()).thenComparingInt(Call::end))
             .filter(observer -> !found.contains(observer))
-            .ifPresent(
-                observer -> {
-                  found.add(observer);
-                  if (!observer.certain()) {
-                    unproven.add(observer);
-                  }
-                });
+            .ifPresent(observer -> {
+              found.add(observer);
+              if (!observer.certain()) {
+                unproven.add(observer);
+              }
+            });
       }
     }
     return found;

@@ -74,11 +74,10 @@ final class AbsentValues {
     Object nothing = found.iterator().next();
     remarks.add("Assumed: " + Edn.print(nothing) + " means that nothing was there.");
     List<Op> others = new ArrayList<>(ops);
-    others.replaceAll(
-        op ->
-            op.type() == OpType.OK && op.f().equals("read") && nothing.equals(op.value())
-                ? op.withKey(op.key(), null)
-                : op);
+    others.replaceAll(op ->
+        op.type() == OpType.OK && op.f().equals("read") && nothing.equals(op.value())
+            ? op.withKey(op.key(), null)
+            : op);
     return others;
   }
 }

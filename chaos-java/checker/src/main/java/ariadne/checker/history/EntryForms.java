@@ -97,12 +97,11 @@ final class EntryForms {
     if (statusAsResult != null
         && mapping.role(column) == null
         && entries.ops().stream()
-            .noneMatch(
-                op ->
-                    op.type() == OpType.INVOKE
-                        && (statusAsResult.equals(op.value())
-                            || (op.value() instanceof List<?> pair
-                                && pair.contains(statusAsResult))))) {
+            .noneMatch(op ->
+                op.type() == OpType.INVOKE
+                    && (statusAsResult.equals(op.value())
+                        || (op.value() instanceof List<?> pair
+                            && pair.contains(statusAsResult))))) {
       throw new BadHistoryException(
           ("%s: a read has a value, and %s in the column %s. Say what that is: its outcome"
                   + " (--columns %s=status), or what it returned (--columns %s=result)")

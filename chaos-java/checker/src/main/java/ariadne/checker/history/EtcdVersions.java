@@ -31,11 +31,10 @@ final class EtcdVersions {
   static History read(History history) {
     if (hasVersions(history.ops())) {
       History read =
-          history.onlyWith(
-              (ops, remarks) -> {
-                remarks.add("Each value has its version before it, as in Jepsen's etcd suite.");
-                return new EtcdVersions(ops).values();
-              });
+          history.onlyWith((ops, remarks) -> {
+            remarks.add("Each value has its version before it, as in Jepsen's etcd suite.");
+            return new EtcdVersions(ops).values();
+          });
       return history.otherOrder().map(EtcdVersions::read).map(read::orInOrder).orElse(read);
     }
     return history.withoutKeys().map(EtcdVersions::read).orElse(null);

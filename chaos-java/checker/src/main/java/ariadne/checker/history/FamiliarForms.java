@@ -175,21 +175,20 @@ public final class FamiliarForms {
     if (!isRegister || KNOWN.containsAll(found)) {
       return history;
     }
-    return history.with(
-        (ops, remarks) -> {
-          remarks.add(
-              "The operations "
-                  + String.join(", ", found)
-                  + " count as those of a register: read, write, cas, and a write of nil for a"
-                  + " delete.");
-          if (ops.stream().anyMatch(FamiliarForms::isDeleteWithResult)) {
-            remarks.add(
-                "What a delete returned was not checked. Log it as a cas to nil to check that.");
-          }
-          List<Op> named = new ArrayList<>(ops);
-          named.replaceAll(op -> op.byClient() ? named(op) : op);
-          return Collections.unmodifiableList(named);
-        });
+    return history.with((ops, remarks) -> {
+      remarks.add(
+          "The operations "
+              + String.join(", ", found)
+              + " count as those of a register: read, write, cas, and a write of nil for a"
+              + " delete.");
+      if (ops.stream().anyMatch(FamiliarForms::isDeleteWithResult)) {
+        remarks.add(
+            "What a delete returned was not checked. Log it as a cas to nil to check that.");
+      }
+      List<Op> named = new ArrayList<>(ops);
+      named.replaceAll(op -> op.byClient() ? named(op) : op);
+      return Collections.unmodifiableList(named);
+    });
   }
 
   private static boolean isDeleteWithResult(Op op) {

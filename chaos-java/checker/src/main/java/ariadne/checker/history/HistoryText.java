@@ -140,10 +140,9 @@ final class HistoryText {
         "%s has the histories of several tests, such as %s and %s: unpack it, and give one";
     return top
         + inFolder(name -> files.contains(top + name))
-            .orElseThrow(
-                () ->
-                    new BadHistoryException(
-                        several.formatted(source, histories.getFirst(), histories.getLast())));
+            .orElseThrow(() ->
+                new BadHistoryException(
+                    several.formatted(source, histories.getFirst(), histories.getLast())));
   }
 
   private static String folder(String name) {

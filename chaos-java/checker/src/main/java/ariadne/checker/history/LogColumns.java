@@ -79,14 +79,13 @@ final class LogColumns {
   String description() {
     List<String> read = new ArrayList<>();
     List<String> ignored = new ArrayList<>();
-    roles.forEach(
-        (column, role) -> {
-          if (role == null || role.equals(LogMapping.IGNORE)) {
-            ignored.add(column);
-          } else {
-            read.add(column + "=" + role.name());
-          }
-        });
+    roles.forEach((column, role) -> {
+      if (role == null || role.equals(LogMapping.IGNORE)) {
+        ignored.add(column);
+      } else {
+        read.add(column + "=" + role.name());
+      }
+    });
     return "Columns were read as "
         + String.join(", ", read)
         + (ignored.isEmpty() ? "" : "; ignored: " + String.join(", ", ignored))

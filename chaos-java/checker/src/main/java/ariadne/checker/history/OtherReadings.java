@@ -307,19 +307,18 @@ public final class OtherReadings {
    */
   private Verdict check(BinaryOperator<Op> change) {
     return check(
-        history.with(
-            (ops, remarks) -> {
-              Map<Object, Op> open = new HashMap<>();
-              List<Op> changed = new ArrayList<>(ops.size());
-              for (Op op : ops) {
-                if (op.byClient() && op.type() == OpType.INVOKE) {
-                  open.put(op.process(), op);
-                }
-                Op invocation = open.get(op.process());
-                changed.add(invocation == null ? op : change.apply(invocation, op));
-              }
-              return changed;
-            }));
+        history.with((ops, remarks) -> {
+          Map<Object, Op> open = new HashMap<>();
+          List<Op> changed = new ArrayList<>(ops.size());
+          for (Op op : ops) {
+            if (op.byClient() && op.type() == OpType.INVOKE) {
+              open.put(op.process(), op);
+            }
+            Op invocation = open.get(op.process());
+            changed.add(invocation == null ? op : change.apply(invocation, op));
+          }
+          return changed;
+        }));
   }
 
   private Verdict check(History other) {

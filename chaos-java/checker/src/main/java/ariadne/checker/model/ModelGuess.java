@@ -114,20 +114,18 @@ final class ModelGuess {
     return uniformModels()
         .filter(model -> model.functions().containsAll(functions))
         .findFirst()
-        .or(
-            () ->
-                uniformModels()
-                    .filter(model -> !model.isTransactional())
-                    .filter(model -> functions.stream().allMatch(model::has))
-                    .findFirst())
-        .orElseThrow(
-            () ->
-                new BadHistoryException(
-                    "no model has all the operations "
-                        + functions
-                        + "; "
-                        + nearest()
-                        + ", or write a model of your own: --model MyModel.java"));
+        .or(() ->
+            uniformModels()
+                .filter(model -> !model.isTransactional())
+                .filter(model -> functions.stream().allMatch(model::has))
+                .findFirst())
+        .orElseThrow(() ->
+            new BadHistoryException(
+                "no model has all the operations "
+                    + functions
+                    + "; "
+                    + nearest()
+                    + ", or write a model of your own: --model MyModel.java"));
   }
 
   /** Most files need one other name, or have operations that say nothing. */

@@ -138,13 +138,12 @@ public enum SequentialModel implements Model {
     return Arrays.stream(values())
         .filter(model -> model.label().equals(label))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "no model is called "
-                        + label
-                        + "; there are "
-                        + Arrays.stream(values()).map(SequentialModel::label).toList()));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "no model is called "
+                    + label
+                    + "; there are "
+                    + Arrays.stream(values()).map(SequentialModel::label).toList()));
   }
 
   /**

@@ -84,12 +84,11 @@ final class HistoryShrinker {
     }
     Set<Object> initialValues = new LinkedHashSet<>();
     initialValues.add(Action.OTHER_VALUE);
-    calls.forEach(
-        call ->
-            initialValues.add(
-                call.action() instanceof Action.UnexplainedCas cas
-                    ? cas.expected()
-                    : call.valueBefore()));
+    calls.forEach(call ->
+        initialValues.add(
+            call.action() instanceof Action.UnexplainedCas cas
+                ? cas.expected()
+                : call.valueBefore()));
     for (Object value : initialValues) {
       List<Call> whole = new ArrayList<>(calls.size() + 1);
       whole.add(Call.startValue(history.key(), value));

@@ -105,9 +105,8 @@ public final class SearchExplanation {
   private Optional<Call> newerRead(Call culprit, List<Call> writers) {
     int lastWritten = writers.stream().mapToInt(Call::end).max().orElse(Integer.MIN_VALUE);
     return part.calls().stream()
-        .filter(
-            call ->
-                call.action() instanceof Action.Read || call.action() instanceof Action.FailedCas)
+        .filter(call ->
+            call.action() instanceof Action.Read || call.action() instanceof Action.FailedCas)
         .filter(call -> call.end() < culprit.start() && lastWritten < call.start())
         .filter(call -> !Objects.equals(call.valueBefore(), culprit.valueBefore()))
         .max(Comparator.comparingInt(Call::start));
@@ -119,10 +118,8 @@ public final class SearchExplanation {
     return part.calls().stream()
         .filter(call -> !call.action().isReadOnly() && !call.isStartValue())
         .filter(call -> call.end() < culprit.start())
-        .filter(
-            call ->
-                !Objects.equals(call.valueAfter(), culprit.valueBefore())
-                    && lastWritten < call.start())
+        .filter(call ->
+            !Objects.equals(call.valueAfter(), culprit.valueBefore()) && lastWritten < call.start())
         .max(Comparator.comparingInt(Call::start));
   }
 

@@ -96,12 +96,11 @@ final class Anomalies {
   /** Those that a level forbids, the worst first. */
   List<Counterexample> forbiddenBy(IsolationLevel level) {
     List<Counterexample> forbidden = new ArrayList<>();
-    found.forEach(
-        (first, example) -> {
-          if (level.compareTo(first) >= 0) {
-            forbidden.add(example);
-          }
-        });
+    found.forEach((first, example) -> {
+      if (level.compareTo(first) >= 0) {
+        forbidden.add(example);
+      }
+    });
     return forbidden;
   }
 

@@ -41,13 +41,12 @@ final class CycleExplanation {
     Map<Integer, String> letters = letters(cycle);
     List<Dependency> dependencies =
         cycle.stream()
-            .map(
-                step ->
-                    new Dependency(
-                        calls.get(step.from()),
-                        calls.get(step.to()),
-                        type(step.type()),
-                        reason(step, letters, true)))
+            .map(step ->
+                new Dependency(
+                    calls.get(step.from()),
+                    calls.get(step.to()),
+                    type(step.type()),
+                    reason(step, letters, true)))
             .toList();
     String sentence = plainReason(cycle);
     if (sentence == null) {
@@ -196,10 +195,9 @@ final class CycleExplanation {
   /** Whether a cycle needs the order of one process, or else of transactions of several. */
   private boolean usesTime(List<OrderStep> steps, boolean oneProcess) {
     return steps.stream()
-        .anyMatch(
-            step ->
-                step.type() == REAL_TIME && oneProcess == isOneProcess(step)
-                    || usesTime(step.because(), oneProcess));
+        .anyMatch(step ->
+            step.type() == REAL_TIME && oneProcess == isOneProcess(step)
+                || usesTime(step.because(), oneProcess));
   }
 
   private boolean isOneProcess(OrderStep step) {

@@ -45,9 +45,8 @@ public final class LevelSummary {
         }
       }
     }
-    undecided.forEach(
-        (reason, names) ->
-            lines.add(RemarkKind.NOT_JUDGED.of("undecided: " + names + ", since " + reason)));
+    undecided.forEach((reason, names) ->
+        lines.add(RemarkKind.NOT_JUDGED.of("undecided: " + names + ", since " + reason)));
     if (broken != null) {
       lines.add(RemarkKind.PROVED.of(broken));
     }

@@ -96,15 +96,14 @@ public final class RwRegisterCheck {
     registers.forEach(this::checkReads);
     List<Verdict> wrongKeys = new ArrayList<>();
     DependencyGraph graph = new DependencyGraph(transactions);
-    registers.forEach(
-        (name, register) -> {
-          KeyHistory key =
-              new KeyHistory(name, SequentialModel.CAS_REGISTER, includedUses(register), List.of());
-          Verdict verdict = Zones.check(key, order -> link(graph, order));
-          if (!(verdict instanceof Verdict.Valid)) {
-            wrongKeys.add(verdict);
-          }
-        });
+    registers.forEach((name, register) -> {
+      KeyHistory key =
+          new KeyHistory(name, SequentialModel.CAS_REGISTER, includedUses(register), List.of());
+      Verdict verdict = Zones.check(key, order -> link(graph, order));
+      if (!(verdict instanceof Verdict.Valid)) {
+        wrongKeys.add(verdict);
+      }
+    });
     boolean[] included = included();
     graph.addRealTime(included);
     int[] order = graph.order();
@@ -124,14 +123,9 @@ public final class RwRegisterCheck {
   /** What the transactions that took effect did to a key, each with its known end. */
   private List<Call> includedUses(Register register) {
     return register.uses.stream()
-        .map(
-            use ->
-                new Call(
-                    use.invocation(),
-                    use.completion(),
-                    use.action(),
-                    use.start(),
-                    ends[place(use)]))
+        .map(use ->
+            new Call(
+                use.invocation(), use.completion(), use.action(), use.start(), ends[place(use)]))
         .filter(Call::certain)
         .toList();
   }
@@ -348,11 +342,10 @@ public final class RwRegisterCheck {
     List<Integer> keys = new ArrayList<>();
     List<List<Integer>> reads = new ArrayList<>();
     List<List<Integer>> writes = new ArrayList<>();
-    transactions.forEach(
-        transaction -> {
-          reads.add(new ArrayList<>(2));
-          writes.add(new ArrayList<>(2));
-        });
+    transactions.forEach(transaction -> {
+      reads.add(new ArrayList<>(2));
+      writes.add(new ArrayList<>(2));
+    });
     int key = 0;
     for (Register register : registers.values()) {
       Map<Object, Integer> versions = new HashMap<>();

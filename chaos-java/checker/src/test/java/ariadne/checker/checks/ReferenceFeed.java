@@ -150,12 +150,11 @@ final class ReferenceFeed {
       at = revision;
       log.put(at, this);
       if (outcome == OpType.OK) {
-        pending.add(
-            () -> {
-              boolean reuses = acknowledged > 0 && shows(FeedBug.REUSES_REVISION);
-              complete(op, "{:revision " + (reuses ? acknowledged : at) + "}");
-              acknowledged = Math.max(acknowledged, at);
-            });
+        pending.add(() -> {
+          boolean reuses = acknowledged > 0 && shows(FeedBug.REUSES_REVISION);
+          complete(op, "{:revision " + (reuses ? acknowledged : at) + "}");
+          acknowledged = Math.max(acknowledged, at);
+        });
       }
     }
 
@@ -180,13 +179,12 @@ final class ReferenceFeed {
     void receive() {
       Op op = invoke("receive", request);
       String messages = message() + message();
-      pending.add(
-          () -> {
-            complete(op, "[" + messages + "]");
-            if (random.nextInt(3) > 0) {
-              pending.add(this::receive);
-            }
-          });
+      pending.add(() -> {
+        complete(op, "[" + messages + "]");
+        if (random.nextInt(3) > 0) {
+          pending.add(this::receive);
+        }
+      });
     }
 
     void receiveAll() {

@@ -137,11 +137,10 @@ class HistoryReaderTest {
             """);
     assertThat(history.withoutKeys()).isEmpty();
     assertThat(history.ops())
-        .allSatisfy(
-            op -> {
-              assertThat(op.key()).isEqualTo(7L);
-              assertThat(op.value()).isEqualTo(List.of(1L, 2L));
-            });
+        .allSatisfy(op -> {
+          assertThat(op.key()).isEqualTo(7L);
+          assertThat(op.value()).isEqualTo(List.of(1L, 2L));
+        });
   }
 
   @Test
@@ -208,13 +207,12 @@ class HistoryReaderTest {
 
   @Test
   void says_where_a_truncated_file_ends_and_what_to_do() {
-    assertThatThrownBy(
-            () ->
-                parse(
-                    """
-                    {:process 0, :type :invoke, :f :read, :value nil}
-                    {:process 0, :type :ok, :f :re\
-                    """))
+    assertThatThrownBy(() ->
+            parse(
+                """
+                {:process 0, :type :invoke, :f :read, :value nil}
+                {:process 0, :type :ok, :f :re\
+                """))
         .isInstanceOf(BadHistoryException.class)
         .hasMessageContaining("h.edn, line 2:")
         .hasMessageContaining("cut off");

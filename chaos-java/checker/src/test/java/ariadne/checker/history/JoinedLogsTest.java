@@ -21,15 +21,14 @@ class JoinedLogsTest {
     String file =
         operations
             .lines()
-            .flatMap(
-                line -> {
-                  String[] words = line.strip().split(" ");
-                  String entry = "{:type :%s, :process 0, :f :%s, :value %s, :time %s}";
-                  String asked = words[0].matches("read|dequeue") ? "nil" : words[1];
-                  return Stream.of(
-                      entry.formatted("invoke", words[0], asked, words[2]),
-                      entry.formatted("ok", words[0], words[1], words[3]));
-                })
+            .flatMap(line -> {
+              String[] words = line.strip().split(" ");
+              String entry = "{:type :%s, :process 0, :f :%s, :value %s, :time %s}";
+              String asked = words[0].matches("read|dequeue") ? "nil" : words[1];
+              return Stream.of(
+                  entry.formatted("invoke", words[0], asked, words[2]),
+                  entry.formatted("ok", words[0], words[1], words[3]));
+            })
             .collect(Collectors.joining("\n"));
     CheckSettings settings = new CheckSettings(null, null, false, null);
     History history = settings.asTold(HistoryReader.read(new StringReader(file), "joined"));

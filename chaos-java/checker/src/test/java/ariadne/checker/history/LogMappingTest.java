@@ -213,11 +213,10 @@ class LogMappingTest {
                 .split(" "));
     for (int round = 0; round < Scale.rounds(100); round++) {
       String columns =
-          Stream.generate(
-                  () ->
-                      names.get(random.nextInt(names.size()))
-                          + "="
-                          + roles.get(random.nextInt(roles.size())))
+          Stream.generate(() ->
+                  names.get(random.nextInt(names.size()))
+                      + "="
+                      + roles.get(random.nextInt(roles.size())))
               .limit(1 + random.nextInt(3))
               .collect(Collectors.joining(","));
       assertThat(

@@ -54,11 +54,10 @@ class AnsweredStepsTest {
   void nilMayBeUnknown() {
     History history = history("[[:r 3 nil] [:w 4 1] [:r 5 nil]]", "[[:r 3 nil] [:w 4 1] [:r 5 2]]");
     assertThat(Calls.byKey(history.withNilUnknown(), SequentialModel.RW_REGISTER)).hasSize(1);
-    assertThatThrownBy(
-            () ->
-                Calls.byKey(
-                    history("[[:r 3 nil] [:w 4 1]]", "[[:r 3 nil]]").withNilUnknown(),
-                    SequentialModel.RW_REGISTER))
+    assertThatThrownBy(() ->
+            Calls.byKey(
+                history("[[:r 3 nil] [:w 4 1]]", "[[:r 3 nil]]").withNilUnknown(),
+                SequentialModel.RW_REGISTER))
         .hasMessageContaining("[:w 4 1] is answered by nothing");
   }
 }

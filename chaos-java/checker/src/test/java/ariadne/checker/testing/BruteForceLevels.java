@@ -121,12 +121,11 @@ public final class BruteForceLevels {
           Map<Object, List<Integer>> versions = writersInOrder(order);
           return versions != null
               && IntStream.of(readers)
-                  .allMatch(
-                      reader -> {
-                        int[] all = Arrays.copyOf(order, order.length + 1);
-                        all[order.length] = reader;
-                        return anyOrder(all, 0, some -> versions.equals(writersInOrder(some)));
-                      });
+                  .allMatch(reader -> {
+                    int[] all = Arrays.copyOf(order, order.length + 1);
+                    all[order.length] = reader;
+                    return anyOrder(all, 0, some -> versions.equals(writersInOrder(some)));
+                  });
         });
   }
 
@@ -214,14 +213,13 @@ public final class BruteForceLevels {
         }
       }
       Map<Integer, Set<Object>> others = new HashMap<>();
-      touched.forEach(
-          (other, keys) -> {
-            if (other != i) {
-              Set<Object> all = new HashSet<>(keys);
-              all.addAll(updated);
-              others.put(other, all);
-            }
-          });
+      touched.forEach((other, keys) -> {
+        if (other != i) {
+          Set<Object> all = new HashSet<>(keys);
+          all.addAll(updated);
+          others.put(other, all);
+        }
+      });
       return canGoOn(begun, done | 1 << i, after, others);
     }
   }
@@ -366,20 +364,19 @@ public final class BruteForceLevels {
   private static boolean isConsistentView(
       boolean[][] after, Map<Integer, List<Object[]>> reads, Map<Object, List<Integer>> writers) {
     List<int[]> missed = new ArrayList<>();
-    reads.forEach(
-        (reader, all) -> {
-          for (Object[] read : all) {
-            List<Integer> of = writers.getOrDefault(read[0], List.of());
-            for (int version = 1; version <= of.size(); version++) {
-              int writer = of.get(version - 1);
-              if (writer != reader && version == (int) read[1]) {
-                after[writer][reader] = true;
-              } else if (writer != reader && version > (int) read[1]) {
-                missed.add(new int[] {reader, writer});
-              }
-            }
+    reads.forEach((reader, all) -> {
+      for (Object[] read : all) {
+        List<Integer> of = writers.getOrDefault(read[0], List.of());
+        for (int version = 1; version <= of.size(); version++) {
+          int writer = of.get(version - 1);
+          if (writer != reader && version == (int) read[1]) {
+            after[writer][reader] = true;
+          } else if (writer != reader && version > (int) read[1]) {
+            missed.add(new int[] {reader, writer});
           }
-        });
+        }
+      }
+    });
     for (int k = 0; k < after.length; k++) {
       for (int i = 0; i < after.length; i++) {
         for (int j = 0; j < after.length; j++) {

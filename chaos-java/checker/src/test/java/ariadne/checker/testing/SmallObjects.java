@@ -216,10 +216,9 @@ public final class SmallObjects {
           done.request().f().equals("final-poll")
               ? Long.MAX_VALUE
               : read.isEmpty() ? -1 : (Long) ((List<?>) read.getLast()).getFirst();
-      known.removeIf(
-          pair ->
-              (Long) pair.getFirst() < (Long) done.request().argument()
-                  || (Long) pair.getFirst() > last);
+      known.removeIf(pair ->
+          (Long) pair.getFirst() < (Long) done.request().argument()
+              || (Long) pair.getFirst() > last);
       return known.equals(read);
     }
   }

@@ -59,25 +59,23 @@ public final class TransactionClaims {
       String key = stale.group(1);
       boolean isElement = stale.group(3) != null;
       String update = isElement ? stale.group(4) : stale.group(7);
-      return anyPair(
-          (reader, writer) ->
-              process(reader).equals(stale.group(2))
-                  && (stale.group(5).equals("it") ? process(reader) : stale.group(5))
-                      .equals(process(writer))
-                  && writer.end() < reader.start()
-                  && wrote(writer, key, update)
-                  && (isElement ? lacks(reader, key, update) : read(reader, key, stale.group(4))));
+      return anyPair((reader, writer) ->
+          process(reader).equals(stale.group(2))
+              && (stale.group(5).equals("it") ? process(reader) : stale.group(5))
+                  .equals(process(writer))
+              && writer.end() < reader.start()
+              && wrote(writer, key, update)
+              && (isElement ? lacks(reader, key, update) : read(reader, key, stale.group(4))));
     }
     Matcher lost = LOST.matcher(example.sentence());
     return !lost.matches()
-        || anyPair(
-            (one, other) ->
-                process(one).equals(lost.group(1))
-                    && process(other).equals(lost.group(2))
-                    && read(one, lost.group(4), lost.group(3))
-                    && read(other, lost.group(4), lost.group(3))
-                    && updates(one, lost.group(4))
-                    && updates(other, lost.group(4)));
+        || anyPair((one, other) ->
+            process(one).equals(lost.group(1))
+                && process(other).equals(lost.group(2))
+                && read(one, lost.group(4), lost.group(3))
+                && read(other, lost.group(4), lost.group(3))
+                && updates(one, lost.group(4))
+                && updates(other, lost.group(4)));
   }
 
   private boolean anyPair(BiPredicate<Call, Call> claim) {

@@ -63,12 +63,11 @@ public record ClientSite(
   public static String expanded(String text, Map<String, String> variables) {
     return VARIABLE
         .matcher(text)
-        .replaceAll(
-            found -> {
-              String name = found.group(1) == null ? found.group(2) : found.group(1);
-              BadInput.require(
-                  variables.containsKey(name), "the lab has no variable $" + name + " here");
-              return Matcher.quoteReplacement(variables.get(name));
-            });
+        .replaceAll(found -> {
+          String name = found.group(1) == null ? found.group(2) : found.group(1);
+          BadInput.require(
+              variables.containsKey(name), "the lab has no variable $" + name + " here");
+          return Matcher.quoteReplacement(variables.get(name));
+        });
   }
 }

@@ -116,12 +116,11 @@ final class AnswerShape {
     features(
             new HttpAnswer(
                 answer.status(), Secrets.mask(answer.abridged()), answer.request(), Map.of()))
-        .forEach(
-            (place, it) -> {
-              boolean isId = !it.masked.matches("0|key") && VaryingToken.looksLikeOne(it.token);
-              name.append(place.endsWith("#0") || it.token.isEmpty() ? " " + place + " " : " ")
-                  .append(isId ? "*" : it.masked);
-            });
+        .forEach((place, it) -> {
+          boolean isId = !it.masked.matches("0|key") && VaryingToken.looksLikeOne(it.token);
+          name.append(place.endsWith("#0") || it.token.isEmpty() ? " " + place + " " : " ")
+              .append(isId ? "*" : it.masked);
+        });
     return name.length() <= MAX_NAME_CHARS
         ? name.toString()
         : name.substring(0, MAX_NAME_CHARS) + " " + name.toString().hashCode();
@@ -132,9 +131,8 @@ final class AnswerShape {
     return answer.body().isBlank()
         || features(answer).entrySet().stream()
             .filter(it -> !it.getValue().masked.matches("json (null|\\{}|\\[])"))
-            .allMatch(
-                it ->
-                    seen.containsKey(it.getKey()) && allows(seen.get(it.getKey()), it.getValue()));
+            .allMatch(it ->
+                seen.containsKey(it.getKey()) && allows(seen.get(it.getKey()), it.getValue()));
   }
 
   List<HttpAnswer> samples() {
@@ -158,15 +156,14 @@ final class AnswerShape {
     }
     Map<String, Feature> features = new LinkedHashMap<>();
     HttpAnswer.leaves(StoredValues.COMPOUND.matcher(body).replaceAll("1"))
-        .forEach(
-            (pointer, value) -> {
-              String field = pointer.replace(key, "key");
-              if (value instanceof String text) {
-                addWords(field, text, key, features);
-              } else {
-                features.put(field, new Feature(feature(field, value), ""));
-              }
-            });
+        .forEach((pointer, value) -> {
+          String field = pointer.replace(key, "key");
+          if (value instanceof String text) {
+            addWords(field, text, key, features);
+          } else {
+            features.put(field, new Feature(feature(field, value), ""));
+          }
+        });
     return features;
   }
 

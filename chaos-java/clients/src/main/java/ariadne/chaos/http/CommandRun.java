@@ -110,16 +110,15 @@ final class CommandRun {
 
   private static Future<String> collect(InputStream stream) {
     FutureTask<String> text =
-        new FutureTask<>(
-            () -> {
-              try (stream) {
-                byte[] bytes = stream.readNBytes(MAX_BYTES + 1);
-                if (bytes.length > MAX_BYTES) {
-                  throw new DroppedAnswers.UnreadableAnswer(HttpTransport.TOO_LONG);
-                }
-                return new String(bytes, StandardCharsets.UTF_8);
-              }
-            });
+        new FutureTask<>(() -> {
+          try (stream) {
+            byte[] bytes = stream.readNBytes(MAX_BYTES + 1);
+            if (bytes.length > MAX_BYTES) {
+              throw new DroppedAnswers.UnreadableAnswer(HttpTransport.TOO_LONG);
+            }
+            return new String(bytes, StandardCharsets.UTF_8);
+          }
+        });
     // A read of a pipe would pin the carrier of a virtual thread.
     Thread.ofPlatform().daemon().name("command output").start(text);
     return text;

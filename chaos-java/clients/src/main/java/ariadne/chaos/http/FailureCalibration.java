@@ -50,9 +50,8 @@ final class FailureCalibration {
     }
     Map<String, HttpAnswer> answers = new ConcurrentHashMap<>();
     List<Callable<Optional<HttpAnswer>>> tasks = new ArrayList<>();
-    requests.forEach(
-        (kind, request) ->
-            tasks.add(() -> answer(request, transports.get()).map(it -> answers.put(kind, it))));
+    requests.forEach((kind, request) ->
+        tasks.add(() -> answer(request, transports.get()).map(it -> answers.put(kind, it))));
     try (var threads = Executors.newCachedThreadPool()) {
       threads.invokeAll(tasks);
     }

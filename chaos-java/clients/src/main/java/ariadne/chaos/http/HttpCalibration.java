@@ -165,10 +165,8 @@ final class HttpCalibration {
       try {
         cas =
             cas == null
-                ? node.calibrating(
-                    () ->
-                        onAnyNode(
-                            node, newKey("cas"), (owner, key) -> learnCas(owner, key, remarks)))
+                ? node.calibrating(() ->
+                    onAnyNode(node, newKey("cas"), (owner, key) -> learnCas(owner, key, remarks)))
                 : cas;
       } finally {
         lock.unlock();
@@ -504,15 +502,14 @@ final class HttpCalibration {
     }
     HttpAnswer read = requireSuccess(node.read(key));
     return read.field(api.versionAt())
-        .orElseThrow(
-            () ->
-                puzzle(
-                    read,
-                    "--version-at %s is not in the answer to a read (%s; headers: %s)"
-                        .formatted(
-                            api.versionAt(),
-                            read.shown(),
-                            String.join(", ", read.headers().keySet()))));
+        .orElseThrow(() ->
+            puzzle(
+                read,
+                "--version-at %s is not in the answer to a read (%s; headers: %s)"
+                    .formatted(
+                        api.versionAt(),
+                        read.shown(),
+                        String.join(", ", read.headers().keySet()))));
   }
 
   private CasAnswers casAnswers(Consumer<String> remarks) {
@@ -530,9 +527,8 @@ final class HttpCalibration {
     // Stores use other statuses, such as 400 and 500, for all kinds of errors.
     List<HttpAnswer> definite =
         mismatches.stream()
-            .filter(
-                it ->
-                    it.isSuccess() || HttpStatus.isConflict(it.status()) || it.isExplainedFailure())
+            .filter(it ->
+                it.isSuccess() || HttpStatus.isConflict(it.status()) || it.isExplainedFailure())
             .toList();
     return new CasAnswers(swapped, new AnswerShape(definite), createsKeys, null);
   }

@@ -61,11 +61,10 @@ final class JdbcDatabase implements Database {
   }
 
   private Reply update(TableUpdate update) throws InterruptedException {
-    return execute(
-        (table, sql) -> {
-          update.run(table, sql);
-          return DONE;
-        });
+    return execute((table, sql) -> {
+      update.run(table, sql);
+      return DONE;
+    });
   }
 
   private static Reply returning(String value) {
@@ -74,11 +73,10 @@ final class JdbcDatabase implements Database {
 
   @Override
   public Reply get(String key) throws InterruptedException {
-    return execute(
-        (table, sql) -> {
-          String value = table.read(sql, key);
-          return returning(value == null ? null : StoredValues.large(value));
-        });
+    return execute((table, sql) -> {
+      String value = table.read(sql, key);
+      return returning(value == null ? null : StoredValues.large(value));
+    });
   }
 
   @Override
@@ -89,23 +87,21 @@ final class JdbcDatabase implements Database {
   @Override
   public Reply delete(String key) throws InterruptedException {
     // Without a row it is a read, which may be stale and makes nothing durable.
-    return execute(
-        (table, sql) ->
-            table.delete(sql, key) ? DONE : new Reply(ReplyStatus.FAILED, null, "no such row"));
+    return execute((table, sql) ->
+        table.delete(sql, key) ? DONE : new Reply(ReplyStatus.FAILED, null, "no such row"));
   }
 
   @Override
   public Reply cas(String key, String expected, String value) throws InterruptedException {
-    return execute(
-        (table, sql) -> {
-          if (expected == null) {
-            table.insert(sql, key, StoredValues.small(value), 0);
-          } else if (!table.replace(
-              sql, key, StoredValues.small(expected), StoredValues.small(value))) {
-            return new Reply(ReplyStatus.MISMATCH_VALUE_LOST, null, "");
-          }
-          return DONE;
-        });
+    return execute((table, sql) -> {
+      if (expected == null) {
+        table.insert(sql, key, StoredValues.small(value), 0);
+      } else if (!table.replace(
+          sql, key, StoredValues.small(expected), StoredValues.small(value))) {
+        return new Reply(ReplyStatus.MISMATCH_VALUE_LOST, null, "");
+      }
+      return DONE;
+    });
   }
 
   @Override
@@ -134,22 +130,21 @@ final class JdbcDatabase implements Database {
         clients.setup().rowExists(key);
       }
     }
-    return execute(
-        (table, sql) -> {
-          List<Object> reads = new ArrayList<>();
-          for (Object each : steps) {
-            List<?> step = (List<?>) each;
-            String key = step.get(1).toString();
-            if (step.getFirst().equals(READ)) {
-              reads.add(parsed(table.read(sql, key)));
-            } else if (step.getFirst().equals(APPEND)) {
-              table.append(sql, key, Edn.print(step.get(2)));
-            } else {
-              table.write(sql, key, Edn.print(step.get(2)));
-            }
-          }
-          return returning(Edn.print(reads));
-        });
+    return execute((table, sql) -> {
+      List<Object> reads = new ArrayList<>();
+      for (Object each : steps) {
+        List<?> step = (List<?>) each;
+        String key = step.get(1).toString();
+        if (step.getFirst().equals(READ)) {
+          reads.add(parsed(table.read(sql, key)));
+        } else if (step.getFirst().equals(APPEND)) {
+          table.append(sql, key, Edn.print(step.get(2)));
+        } else {
+          table.write(sql, key, Edn.print(step.get(2)));
+        }
+      }
+      return returning(Edn.print(reads));
+    });
   }
 
   /** A number or a list. Anything else stays a text, which the checker reports. */
@@ -166,18 +161,17 @@ final class JdbcDatabase implements Database {
   /** As many applications do it: it reads both balances, and writes new ones. */
   @Override
   public Reply transfer(long from, long to, long amount) throws InterruptedException {
-    return execute(
-        (table, sql) -> {
-          if (!(parsed(table.read(sql, "" + from)) instanceof Long source
-              && parsed(table.read(sql, "" + to)) instanceof Long target)) {
-            return new Reply(ReplyStatus.FAILED, null, "an account has no balance");
-          } else if (source < amount) {
-            return new Reply(ReplyStatus.FAILED, null, "too little");
-          }
-          table.write(sql, "" + from, "" + (source - amount));
-          table.write(sql, "" + to, "" + (target + amount));
-          return DONE;
-        });
+    return execute((table, sql) -> {
+      if (!(parsed(table.read(sql, "" + from)) instanceof Long source
+          && parsed(table.read(sql, "" + to)) instanceof Long target)) {
+        return new Reply(ReplyStatus.FAILED, null, "an account has no balance");
+      } else if (source < amount) {
+        return new Reply(ReplyStatus.FAILED, null, "too little");
+      }
+      table.write(sql, "" + from, "" + (source - amount));
+      table.write(sql, "" + to, "" + (target + amount));
+      return DONE;
+    });
   }
 
   @Override

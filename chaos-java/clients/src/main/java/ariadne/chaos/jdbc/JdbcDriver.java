@@ -145,18 +145,17 @@ final class JdbcDriver {
       drivers = load(jars());
     }
     return find(drivers, url)
-        .orElseThrow(
-            () ->
-                new BadInput(
-                    artifact == null && given.isEmpty()
-                        ? "no driver is known for jdbc:"
-                            + subprotocol
-                            + ", only for "
-                            + String.join(", ", new TreeSet<>(ARTIFACTS.keySet()))
-                            + "; name its jar with --driver JAR"
-                        : "no driver accepts this jdbc:"
-                            + subprotocol
-                            + " URL; check it, and --driver"));
+        .orElseThrow(() ->
+            new BadInput(
+                artifact == null && given.isEmpty()
+                    ? "no driver is known for jdbc:"
+                        + subprotocol
+                        + ", only for "
+                        + String.join(", ", new TreeSet<>(ARTIFACTS.keySet()))
+                        + "; name its jar with --driver JAR"
+                    : "no driver accepts this jdbc:"
+                        + subprotocol
+                        + " URL; check it, and --driver"));
   }
 
   /**

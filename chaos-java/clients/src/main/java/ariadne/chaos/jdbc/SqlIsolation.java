@@ -52,12 +52,9 @@ enum SqlIsolation {
     return Arrays.stream(values())
         .filter(level -> level.label().equals(label))
         .findFirst()
-        .orElseThrow(
-            () ->
-                BadInput.unknown(
-                    "--isolation",
-                    label,
-                    Arrays.stream(values()).map(SqlIsolation::label).toList()));
+        .orElseThrow(() ->
+            BadInput.unknown(
+                "--isolation", label, Arrays.stream(values()).map(SqlIsolation::label).toList()));
   }
 
   /**

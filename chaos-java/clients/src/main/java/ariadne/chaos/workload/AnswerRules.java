@@ -53,10 +53,9 @@ public record AnswerRules(List<SeenAnswer> rows) {
                                   && (answer.meaning() == AnswerMeaning.MESSAGE
                                       || !isEverConfirmed(it)))
                       // An empty value from a live node would look the same.
-                      .filter(
-                          it ->
-                              it.evidence() != AnswerEvidence.NO_NODE
-                                  || answer.meaning() != AnswerMeaning.EMPTY),
+                      .filter(it ->
+                          it.evidence() != AnswerEvidence.NO_NODE
+                              || answer.meaning() != AnswerMeaning.EMPTY),
                   withShapeOf(answer).filter(it -> it.meaning() == AnswerMeaning.ABSENT))
               .findFirst();
       case ABSENT ->
@@ -128,16 +127,11 @@ public record AnswerRules(List<SeenAnswer> rows) {
     List<String> options = hiding.stream().map(it -> "--" + it.request()).distinct().toList();
     return hiding.stream()
         .findFirst()
-        .map(
-            it ->
-                ("%s gives \"%s\" while no node listens, as it does for %s. %sSuch answers prove"
-                        + " nothing; %s")
-                    .formatted(
-                        options.getFirst(),
-                        it.example(),
-                        claim(it),
-                        alsoHiding(options),
-                        EXIT_REMEDY));
+        .map(it ->
+            ("%s gives \"%s\" while no node listens, as it does for %s. %sSuch answers prove"
+                    + " nothing; %s")
+                .formatted(
+                    options.getFirst(), it.example(), claim(it), alsoHiding(options), EXIT_REMEDY));
   }
 
   private static String alsoHiding(List<String> options) {
@@ -154,11 +148,10 @@ public record AnswerRules(List<SeenAnswer> rows) {
   /** The failures with this shape: those without a node, and those of the selected requests. */
   private Stream<SeenAnswer> witnesses(SeenAnswer answer, Predicate<SeenAnswer> isSelected) {
     return withShapeOf(answer)
-        .filter(
-            it ->
-                it.evidence() == AnswerEvidence.NO_NODE
-                    ? it.request().equals(answer.request())
-                    : isSelected.test(it) && isFailure(it))
+        .filter(it ->
+            it.evidence() == AnswerEvidence.NO_NODE
+                ? it.request().equals(answer.request())
+                : isSelected.test(it) && isFailure(it))
         .sorted(Comparator.comparing(it -> it.meaning() == AnswerMeaning.REFUSAL));
   }
 
@@ -181,11 +174,10 @@ public record AnswerRules(List<SeenAnswer> rows) {
   /** Whether an unfamiliar answer may be a success. A deleted key may have been absent anyway. */
   public boolean isEverConfirmed(SeenAnswer answer) {
     return withShapeOf(answer)
-        .anyMatch(
-            it ->
-                it.meaning() == AnswerMeaning.UNFAMILIAR
-                    && it.evidence() == AnswerEvidence.READ_BACK
-                    && !it.request().equals(SeenAnswer.DELETE));
+        .anyMatch(it ->
+            it.meaning() == AnswerMeaning.UNFAMILIAR
+                && it.evidence() == AnswerEvidence.READ_BACK
+                && !it.request().equals(SeenAnswer.DELETE));
   }
 
   private static String contradicted(SeenAnswer answer, SeenAnswer witness, String remedy) {

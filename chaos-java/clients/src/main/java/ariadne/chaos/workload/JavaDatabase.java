@@ -109,11 +109,10 @@ public final class JavaDatabase implements Database {
 
   @Override
   public Reply put(String key, String value) throws InterruptedException {
-    return update(
-        () -> {
-          client.write(key, StoredValues.small(value));
-          return true;
-        });
+    return update(() -> {
+      client.write(key, StoredValues.small(value));
+      return true;
+    });
   }
 
   @Override
@@ -121,11 +120,10 @@ public final class JavaDatabase implements Database {
     if (!overrides("delete", String.class)) {
       return new Reply(ReplyStatus.UNSUPPORTED, null, "its client has no delete");
     }
-    return update(
-        () -> {
-          client.delete(key);
-          return true;
-        });
+    return update(() -> {
+      client.delete(key);
+      return true;
+    });
   }
 
   @Override
@@ -216,16 +214,15 @@ public final class JavaDatabase implements Database {
     ExecutorService last = thread;
     client = null;
     thread = null;
-    last.execute(
-        () -> {
-          try {
-            if (old != null) {
-              old.close();
-            }
-          } catch (Exception e) {
-            return; // It is of no use any more.
-          }
-        });
+    last.execute(() -> {
+      try {
+        if (old != null) {
+          old.close();
+        }
+      } catch (Exception e) {
+        return; // It is of no use any more.
+      }
+    });
     last.shutdown();
     return last;
   }

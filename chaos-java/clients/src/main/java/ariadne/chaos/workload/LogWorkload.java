@@ -33,11 +33,10 @@ final class LogWorkload implements Workload {
                   value ->
                       value instanceof List<?> elements
                           && elements.stream()
-                              .anyMatch(
-                                  pair ->
-                                      pair instanceof List<?> p
-                                          && p.size() == 2
-                                          && p.getFirst() instanceof Long))
+                              .anyMatch(pair ->
+                                  pair instanceof List<?> p
+                                      && p.size() == 2
+                                      && p.getFirst() instanceof Long))
               .onEachNode());
 
   /** Where a client reads on in a log. */

@@ -272,13 +272,12 @@ public final class RedisDatabase implements Database {
   private static String text(Object answer) {
     return answer instanceof List<?> list
         ? list.stream()
-            .map(
-                element ->
-                    element == null
-                        ? "nil"
-                        : element instanceof String scalar
-                            ? StoredValues.element(scalar)
-                            : text(element))
+            .map(element ->
+                element == null
+                    ? "nil"
+                    : element instanceof String scalar
+                        ? StoredValues.element(scalar)
+                        : text(element))
             .collect(Collectors.joining(" ", "[", "]"))
         : (String) answer;
   }

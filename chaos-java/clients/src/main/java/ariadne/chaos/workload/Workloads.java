@@ -113,13 +113,9 @@ public final class Workloads {
         all(clients, pause)
             .filter(each -> each.name().equals(parts[0]))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "unknown workload "
-                            + parts[0]
-                            + "; there are: "
-                            + String.join(", ", NAMES)));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "unknown workload " + parts[0] + "; there are: " + String.join(", ", NAMES)));
     for (String setting : parts.length == 1 ? new String[0] : parts[1].split("\\+", -1)) {
       if (!workload.set(setting)) {
         throw new IllegalArgumentException(

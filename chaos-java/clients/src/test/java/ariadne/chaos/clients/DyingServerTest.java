@@ -143,15 +143,14 @@ final class DyingServerTest {
   @Test
   void program() throws Exception {
     try (LoopbackServer server =
-        new LoopbackServer(
-            (client, self) -> {
-              for (int next; (next = client.getInputStream().read()) >= 0; ) {
-                if (next == '\n') {
-                  received.incrementAndGet();
-                  client.getOutputStream().write("{\"ok\":1}\n".getBytes(UTF_8));
-                }
-              }
-            })) {
+        new LoopbackServer((client, self) -> {
+          for (int next; (next = client.getInputStream().read()) >= 0; ) {
+            if (next == '\n') {
+              received.incrementAndGet();
+              client.getOutputStream().write("{\"ok\":1}\n".getBytes(UTF_8));
+            }
+          }
+        })) {
       assertThat(sweep(ClientFactory.ofProgram(PROGRAM), server)).hasSize(updates().size());
     }
   }
@@ -299,26 +298,24 @@ final class DyingServerTest {
   private static LoopbackServer proxy(
       String address, AtomicInteger budget, Callable<Boolean> counts, boolean dies)
       throws IOException {
-    return new LoopbackServer(
-        (client, proxy) -> {
-          try (Socket server =
-              new Socket("127.0.0.1", Integer.parseInt(address.split(":", 2)[1]))) {
-            server.setTcpNoDelay(true);
-            Thread.ofVirtual().start(() -> forward(client, server));
-            byte[] bytes = new byte[8192];
-            for (int count; (count = server.getInputStream().read(bytes)) > 0; ) {
-              int allowed = counts.call() ? budget.getAndAdd(-count) : count;
-              client.getOutputStream().write(bytes, 0, Math.min(count, allowed));
-              if (allowed < count) {
-                budget.set(Integer.MAX_VALUE);
-                if (dies) {
-                  proxy.close();
-                }
-                return;
-              }
+    return new LoopbackServer((client, proxy) -> {
+      try (Socket server = new Socket("127.0.0.1", Integer.parseInt(address.split(":", 2)[1]))) {
+        server.setTcpNoDelay(true);
+        Thread.ofVirtual().start(() -> forward(client, server));
+        byte[] bytes = new byte[8192];
+        for (int count; (count = server.getInputStream().read(bytes)) > 0; ) {
+          int allowed = counts.call() ? budget.getAndAdd(-count) : count;
+          client.getOutputStream().write(bytes, 0, Math.min(count, allowed));
+          if (allowed < count) {
+            budget.set(Integer.MAX_VALUE);
+            if (dies) {
+              proxy.close();
             }
+            return;
           }
-        });
+        }
+      }
+    });
   }
 
   private static void forward(Socket from, Socket to) {

@@ -27,19 +27,17 @@ final class LoopbackServer implements AutoCloseable {
 
   /** A Redis server. The function gets a command with spaces between its words. */
   static LoopbackServer ofRedis(UnaryOperator<String> answers) throws IOException {
-    return new LoopbackServer(
-        (client, server) -> {
-          BufferedReader in =
-              new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8));
-          for (String head = in.readLine(); head != null; head = in.readLine()) {
-            String command =
-                in.lines()
-                    .limit(2 * Long.parseLong(head.substring(1)))
-                    .filter(line -> !line.startsWith("$"))
-                    .collect(Collectors.joining(" "));
-            client.getOutputStream().write((answers.apply(command) + "\r\n").getBytes(UTF_8));
-          }
-        });
+    return new LoopbackServer((client, server) -> {
+      BufferedReader in = new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8));
+      for (String head = in.readLine(); head != null; head = in.readLine()) {
+        String command =
+            in.lines()
+                .limit(2 * Long.parseLong(head.substring(1)))
+                .filter(line -> !line.startsWith("$"))
+                .collect(Collectors.joining(" "));
+        client.getOutputStream().write((answers.apply(command) + "\r\n").getBytes(UTF_8));
+      }
+    });
   }
 
   private void accept(ConnectionHandler handler) {

@@ -26,11 +26,10 @@ final class RedisRedirectTest {
       throws Exception {
     List<String> commands = new CopyOnWriteArrayList<>();
     try (LoopbackServer owner =
-            LoopbackServer.ofRedis(
-                command -> {
-                  commands.add(command);
-                  return "+OK";
-                });
+            LoopbackServer.ofRedis(command -> {
+              commands.add(command);
+              return "+OK";
+            });
         LoopbackServer first =
             LoopbackServer.ofRedis(command -> "-" + error.replace("UNLISTED", owner.address()));
         Database client =

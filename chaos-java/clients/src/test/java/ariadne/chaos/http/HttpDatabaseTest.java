@@ -335,16 +335,15 @@ final class HttpDatabaseTest {
     AtomicLong breaks = new AtomicLong();
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       FutureTask<Long> answer =
-          new FutureTask<>(
-              () -> {
-                try (Socket socket = server.accept()) {
-                  assertThat(socket.getInputStream().read(new byte[1000])).isPositive();
-                  socket
-                      .getOutputStream()
-                      .write("HTTP/1.0 200 OK\r\n\r\n1".getBytes(StandardCharsets.UTF_8));
-                  return breaks.addAndGet(cuts);
-                }
-              });
+          new FutureTask<>(() -> {
+            try (Socket socket = server.accept()) {
+              assertThat(socket.getInputStream().read(new byte[1000])).isPositive();
+              socket
+                  .getOutputStream()
+                  .write("HTTP/1.0 200 OK\r\n\r\n1".getBytes(StandardCharsets.UTF_8));
+              return breaks.addAndGet(cuts);
+            }
+          });
       Thread.ofPlatform().daemon().start(answer);
       Database client =
           MockStore.clientOf("127.0.0.1:" + server.getLocalPort(), 20_000, breaks::get);

@@ -135,87 +135,82 @@ final class InMemoryDatabase {
 
     @Override
     public Reply put(String key, String value) {
-      return write(
-          () -> {
-            set(key, value);
-            if (value.equals(values.get(key))) {
-              events.add(List.of(events.size() + 1L, Edn.parse(value)));
-            }
-            return new Reply(ReplyStatus.OK, null, new ChainPosition(++height, 0), id(), "");
-          });
+      return write(() -> {
+        set(key, value);
+        if (value.equals(values.get(key))) {
+          events.add(List.of(events.size() + 1L, Edn.parse(value)));
+        }
+        return new Reply(ReplyStatus.OK, null, new ChainPosition(++height, 0), id(), "");
+      });
     }
 
     @Override
     public Reply append(String key, String value) {
-      return write(
-          () -> {
-            set(key, values.getOrDefault(key, "") + value);
-            return new Reply(ReplyStatus.OK, null, "");
-          });
+      return write(() -> {
+        set(key, values.getOrDefault(key, "") + value);
+        return new Reply(ReplyStatus.OK, null, "");
+      });
     }
 
     @Override
     public Reply delete(String key) {
-      return write(
-          () -> {
-            if (bug != Bug.LOST_DELETES) {
-              values.remove(key);
-            }
-            return new Reply(ReplyStatus.OK, null, new ChainPosition(++height, 0), id(), "");
-          });
+      return write(() -> {
+        if (bug != Bug.LOST_DELETES) {
+          values.remove(key);
+        }
+        return new Reply(ReplyStatus.OK, null, new ChainPosition(++height, 0), id(), "");
+      });
     }
 
     @Override
     public Reply cas(String key, String expected, String value) {
-      return write(
-          () -> {
-            String seen = values.get(key);
-            boolean matches = Objects.equals(seen, expected);
-            if (matches) {
-              set(key, value);
-            }
-            return new Reply(
-                matches ? ReplyStatus.OK : ReplyStatus.MISMATCH,
-                matches ? null : seen,
-                new ChainPosition(++height, 0),
-                id(),
-                "");
-          });
+      return write(() -> {
+        String seen = values.get(key);
+        boolean matches = Objects.equals(seen, expected);
+        if (matches) {
+          set(key, value);
+        }
+        return new Reply(
+            matches ? ReplyStatus.OK : ReplyStatus.MISMATCH,
+            matches ? null : seen,
+            new ChainPosition(++height, 0),
+            id(),
+            "");
+      });
     }
 
     @Override
     public Reply transaction(List<?> steps) {
       Map<String, String> early = earlyReads(steps);
-      return write(
-          () -> {
-            if (bug == Bug.SNAPSHOT_READS && hasWriteConflict(steps, early)) {
-              return new Reply(ReplyStatus.FAILED, null, "write conflict");
-            }
-            boolean isStale = bug == Bug.STALE_READS && chance(BUG_PERCENT);
-            Map<String, String> unwritten = new HashMap<>(early);
-            List<Object> reads = new ArrayList<>();
-            for (Object step : steps) {
-              List<?> parts = (List<?>) step;
-              String key = key(step);
-              if (!TransactionWorkload.isRead(step)) {
-                unwritten.remove(key);
+      return write(() -> {
+        if (bug == Bug.SNAPSHOT_READS && hasWriteConflict(steps, early)) {
+          return new Reply(ReplyStatus.FAILED, null, "write conflict");
+        }
+        boolean isStale = bug == Bug.STALE_READS && chance(BUG_PERCENT);
+        Map<String, String> unwritten = new HashMap<>(early);
+        List<Object> reads = new ArrayList<>();
+        for (Object step : steps) {
+          List<?> parts = (List<?>) step;
+          String key = key(step);
+          if (!TransactionWorkload.isRead(step)) {
+            unwritten.remove(key);
+          }
+          Map<String, String> visible = unwritten.containsKey(key) ? unwritten : values;
+          switch (((Keyword) parts.getFirst()).name()) {
+            case "r" -> reads.add(value(isStale ? previous : visible, key));
+            case "w" -> set(key, Edn.print(parts.get(2)));
+            default -> {
+              List<Object> list = new ArrayList<>();
+              if (value(values, key) instanceof List<?> old) {
+                list.addAll(old);
               }
-              Map<String, String> visible = unwritten.containsKey(key) ? unwritten : values;
-              switch (((Keyword) parts.getFirst()).name()) {
-                case "r" -> reads.add(value(isStale ? previous : visible, key));
-                case "w" -> set(key, Edn.print(parts.get(2)));
-                default -> {
-                  List<Object> list = new ArrayList<>();
-                  if (value(values, key) instanceof List<?> old) {
-                    list.addAll(old);
-                  }
-                  list.add(parts.get(2));
-                  set(key, Edn.print(list));
-                }
-              }
+              list.add(parts.get(2));
+              set(key, Edn.print(list));
             }
-            return new Reply(ReplyStatus.OK, Edn.print(reads), "");
-          });
+          }
+        }
+        return new Reply(ReplyStatus.OK, Edn.print(reads), "");
+      });
     }
 
     /** The values that a transaction sees before it commits; none if it is serializable. */
@@ -249,16 +244,15 @@ final class InMemoryDatabase {
 
     @Override
     public Reply transfer(long from, long to, long amount) {
-      return write(
-          () -> {
-            long left = (Long) value(values, from + "") - amount;
-            if (left < 0) {
-              return new Reply(ReplyStatus.FAILED, null, "too little");
-            }
-            set(from + "", left + "");
-            set(to + "", (Long) value(values, to + "") + amount + "");
-            return new Reply(ReplyStatus.OK, null, "");
-          });
+      return write(() -> {
+        long left = (Long) value(values, from + "") - amount;
+        if (left < 0) {
+          return new Reply(ReplyStatus.FAILED, null, "too little");
+        }
+        set(from + "", left + "");
+        set(to + "", (Long) value(values, to + "") + amount + "");
+        return new Reply(ReplyStatus.OK, null, "");
+      });
     }
 
     @Override
@@ -433,10 +427,9 @@ final class InMemoryDatabase {
         return new Reply(ReplyStatus.FAILED, null, null, id(), "no leader");
       }
       if (chance(INDETERMINATE_PERCENT)) {
-        delayed.add(
-            () -> {
-              Reply ignored = execution.get();
-            });
+        delayed.add(() -> {
+          Reply ignored = execution.get();
+        });
         return new Reply(ReplyStatus.INDETERMINATE, null, null, id(), "timed out");
       }
       while (!delayed.isEmpty() && chance(50)) {

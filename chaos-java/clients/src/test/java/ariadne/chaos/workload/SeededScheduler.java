@@ -23,15 +23,14 @@ final class SeededScheduler {
       threads.add(
           Thread.ofPlatform()
               .daemon()
-              .unstarted(
-                  () -> {
-                    try {
-                      awaitTurn();
-                      task.run();
-                    } finally {
-                      exit();
-                    }
-                  }));
+              .unstarted(() -> {
+                try {
+                  awaitTurn();
+                  task.run();
+                } finally {
+                  exit();
+                }
+              }));
     }
     waiting.addAll(threads);
     threads.forEach(Thread::start);

@@ -41,16 +41,8 @@ public final class SimulatedWorkload {
     List<Runnable> clients = new ArrayList<>();
     for (int i = 0; i < CLIENTS; i++) {
       long worker = i;
-      clients.add(
-          () ->
-              work(
-                  workload,
-                  database.client("n" + (worker + 1)),
-                  worker,
-                  seed,
-                  clock,
-                  scheduler,
-                  ops));
+      clients.add(() ->
+          work(workload, database.client("n" + (worker + 1)), worker, seed, clock, scheduler, ops));
     }
     scheduler.run(clients);
     database.beginFinalReads();

@@ -161,11 +161,10 @@ final class UnansweredTest {
         for (String kind : words[3].split(",")) {
           String name = line.hashCode() + kind;
           cases.add(
-              threads.submit(
-                  () -> {
-                    check(fault, kind, words, name);
-                    return null;
-                  }));
+              threads.submit(() -> {
+                check(fault, kind, words, name);
+                return null;
+              }));
         }
       }
     }

@@ -95,12 +95,11 @@ final class ClusterSubject implements CrashSubject {
         Math.min(startMillis, Math.max(LEAST_PATIENCE_MILLIS, PATIENCE_IN_STARTS * tookMillis));
     workload = WorkloadRequests.calibrate(writer);
     allNodesRead =
-        succeeds(
-            () -> {
-              for (DatabaseNode node : nodes) {
-                node.awaitAvailable(patienceMillis);
-              }
-            });
+        succeeds(() -> {
+          for (DatabaseNode node : nodes) {
+            node.awaitAvailable(patienceMillis);
+          }
+        });
     DatabaseNode late = writer;
     lab.kill();
     majorityServes =

@@ -105,9 +105,8 @@ public final class CrashCoverage {
   }
 
   private void merge(List<CoverageEntry> worker) {
-    worker.forEach(
-        it ->
-            counts.merge(it.count(), it.value(), it.count().isOfRecording ? Long::max : Long::sum));
+    worker.forEach(it ->
+        counts.merge(it.count(), it.value(), it.count().isOfRecording ? Long::max : Long::sum));
     worker.forEach(it -> items(it.count()).addAll(it.items()));
     items(CoverageCount.GROUPS_EXEMPT).removeAll(items(CoverageCount.GROUPS_JUDGED));
   }

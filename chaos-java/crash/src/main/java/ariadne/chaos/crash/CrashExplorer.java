@@ -118,14 +118,13 @@ final class CrashExplorer {
     if (budget.isOver() ? runsOn() && lanes.survey() : lanes.step()) {
       return true;
     }
-    pendingVisits.forEach(
-        (group, visits) ->
-            coverage.add(
-                visits.stream().allMatch(work::isTaken)
-                        || resumed.has(CoverageCount.GROUPS_EXHAUSTED, group)
-                    ? CoverageCount.GROUPS_EXHAUSTED
-                    : CoverageCount.GROUPS_UNFINISHED,
-                group));
+    pendingVisits.forEach((group, visits) ->
+        coverage.add(
+            visits.stream().allMatch(work::isTaken)
+                    || resumed.has(CoverageCount.GROUPS_EXHAUSTED, group)
+                ? CoverageCount.GROUPS_EXHAUSTED
+                : CoverageCount.GROUPS_UNFINISHED,
+            group));
     return false;
   }
 
@@ -172,27 +171,25 @@ final class CrashExplorer {
         Stream.<List<CrashMoment>>generate(ArrayList::new).limit(JobLanes.REPETITION + 1).toList();
     List<CrashMoment> ofNewEvents = new ArrayList<>();
     List<CrashMoment> ofNewGroups = new ArrayList<>();
-    byGroup.forEach(
-        (group, moments) -> {
-          boolean isNew = isMine.test(group) && isNewGroup(group, isRecovery);
-          CrashMoment first = moments.getFirst();
-          boolean isNewEvent = isNew && events.add(first.event());
-          if (isNew && !resumed.has(CoverageCount.GROUPS_JUDGED, group)) {
-            (isNewEvent ? ofNewEvents : ofNewGroups).add(first);
-          }
-          boolean isDestructive =
-              destroysData(run, first) && (isRecovery ? isNewRecovery : isNewEvent);
-          int firstTier = isNewEvent ? 0 : isNew || isDestructive ? 1 : 3;
-          int lastTier = isDestructive && !isRecovery ? 0 : isNew ? 2 : 3;
-          for (int i = 0; i < moments.size(); i++) {
-            boolean isAtAnEnd = i == 0 || i == moments.size() - 1;
-            if (isMine.test(isAtAnEnd ? group : group + i)) {
-              tiers
-                  .get(!isAtAnEnd ? JobLanes.REPETITION : i == 0 ? firstTier : lastTier)
-                  .add(moments.get(i));
-            }
-          }
-        });
+    byGroup.forEach((group, moments) -> {
+      boolean isNew = isMine.test(group) && isNewGroup(group, isRecovery);
+      CrashMoment first = moments.getFirst();
+      boolean isNewEvent = isNew && events.add(first.event());
+      if (isNew && !resumed.has(CoverageCount.GROUPS_JUDGED, group)) {
+        (isNewEvent ? ofNewEvents : ofNewGroups).add(first);
+      }
+      boolean isDestructive = destroysData(run, first) && (isRecovery ? isNewRecovery : isNewEvent);
+      int firstTier = isNewEvent ? 0 : isNew || isDestructive ? 1 : 3;
+      int lastTier = isDestructive && !isRecovery ? 0 : isNew ? 2 : 3;
+      for (int i = 0; i < moments.size(); i++) {
+        boolean isAtAnEnd = i == 0 || i == moments.size() - 1;
+        if (isMine.test(isAtAnEnd ? group : group + i)) {
+          tiers
+              .get(!isAtAnEnd ? JobLanes.REPETITION : i == 0 ? firstTier : lastTier)
+              .add(moments.get(i));
+        }
+      }
+    });
     for (int tier = 0; tier < tiers.size(); tier++) {
       addSweeps(run, tiers.get(tier), tier);
     }
@@ -206,13 +203,12 @@ final class CrashExplorer {
   private void addSurvey(RecordedRun run, List<CrashMoment> moments, int tier) {
     JobLane lane = run.purpose() == RunPurpose.RECOVERY ? JobLane.RECOVERIES : JobLane.FIRST_STATES;
     byStage(moments)
-        .forEach(
-            (stage, own) ->
-                lanes.add(
-                    lane,
-                    stage == RunStage.FIRST_START ? JobLanes.SURVEY : tier,
-                    true,
-                    sweep(run, own, TOTAL_LOSS, "survey")::survey));
+        .forEach((stage, own) ->
+            lanes.add(
+                lane,
+                stage == RunStage.FIRST_START ? JobLanes.SURVEY : tier,
+                true,
+                sweep(run, own, TOTAL_LOSS, "survey")::survey));
   }
 
   /** A sweep over those moments that no other worker has taken for this job by then. */
@@ -229,11 +225,10 @@ final class CrashExplorer {
     }
     Iterator<CrashMoment> claimed =
         moments.stream()
-            .filter(
-                at -> {
-                  pendingVisits.get(at.group()).remove(visit.apply(at));
-                  return isOwn || work.claim(visit.apply(at));
-                })
+            .filter(at -> {
+              pendingVisits.get(at.group()).remove(visit.apply(at));
+              return isOwn || work.claim(visit.apply(at));
+            })
             .iterator();
     return new MomentSweep(run, claimed, kinds, plan, examiner, this::tried);
   }
@@ -280,22 +275,21 @@ final class CrashExplorer {
   private void addSweeps(RecordedRun run, List<CrashMoment> moments, int tier) {
     boolean isFirst = tier <= 1; // The first moments of the groups are in these tiers.
     byStage(moments)
-        .forEach(
-            (stage, own) -> {
-              Function<Set<CrashKind>, MomentSweep> sweep =
-                  kinds -> sweep(run, own, kinds, kinds.toString());
-              if (stage == RunStage.FIRST_START || run.purpose() == RunPurpose.RECOVERY) {
-                JobLane lane = stage == RunStage.FIRST_START ? JobLane.NOTES : JobLane.RECOVERIES;
-                lanes.add(lane, tier, isFirst, sweep.apply(TOTAL_LOSS));
-                lanes.add(lane, tier + 2, isFirst, sweep.apply(PARTIAL_LOSS));
-                return;
-              }
-              lanes.add(JobLane.CRASHES, tier, isFirst, sweep.apply(TOTAL_LOSS));
-              lanes.add(JobLane.PARTIAL_CRASHES, tier, isFirst, sweep.apply(PARTIAL_LOSS));
-              for (Set<CrashKind> kinds : tier <= 2 ? UNUSUAL_LOSSES : List.<Set<CrashKind>>of()) {
-                lanes.add(JobLane.NOTES, tier + 1, false, sweep.apply(kinds));
-              }
-            });
+        .forEach((stage, own) -> {
+          Function<Set<CrashKind>, MomentSweep> sweep =
+              kinds -> sweep(run, own, kinds, kinds.toString());
+          if (stage == RunStage.FIRST_START || run.purpose() == RunPurpose.RECOVERY) {
+            JobLane lane = stage == RunStage.FIRST_START ? JobLane.NOTES : JobLane.RECOVERIES;
+            lanes.add(lane, tier, isFirst, sweep.apply(TOTAL_LOSS));
+            lanes.add(lane, tier + 2, isFirst, sweep.apply(PARTIAL_LOSS));
+            return;
+          }
+          lanes.add(JobLane.CRASHES, tier, isFirst, sweep.apply(TOTAL_LOSS));
+          lanes.add(JobLane.PARTIAL_CRASHES, tier, isFirst, sweep.apply(PARTIAL_LOSS));
+          for (Set<CrashKind> kinds : tier <= 2 ? UNUSUAL_LOSSES : List.<Set<CrashKind>>of()) {
+            lanes.add(JobLane.NOTES, tier + 1, false, sweep.apply(kinds));
+          }
+        });
   }
 
   private void tried(CrashMoment moment, CoverageCount count) {

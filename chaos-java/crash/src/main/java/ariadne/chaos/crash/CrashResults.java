@@ -47,11 +47,10 @@ public record CrashResults(
   CrashResults withoutMoments() {
     List<CoverageEntry> kept =
         coverage.stream()
-            .filter(
-                it ->
-                    it.count() != CoverageCount.MOMENTS
-                        && it.count() != CoverageCount.MOMENTS_TRIED
-                        && it.count() != CoverageCount.GROUPS_UNFINISHED)
+            .filter(it ->
+                it.count() != CoverageCount.MOMENTS
+                    && it.count() != CoverageCount.MOMENTS_TRIED
+                    && it.count() != CoverageCount.GROUPS_UNFINISHED)
             .toList();
     return new CrashResults(workload, kept, files, evidence, timelines, firstFailure);
   }

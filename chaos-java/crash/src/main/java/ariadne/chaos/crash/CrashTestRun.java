@@ -111,12 +111,11 @@ public final class CrashTestRun {
             + plan.seconds()
             + (plan.runsOn() ? " s, or longer to sample each group" : " s"));
     SyncForwarder.unavailableReason()
-        .ifPresent(
-            it ->
-                output.warn(
-                    "the lab cannot see sync, syncfs or sync_file_range here ("
-                        + it
-                        + "), so it can prove no bug that needs a power loss"));
+        .ifPresent(it ->
+            output.warn(
+                "the lab cannot see sync, syncfs or sync_file_range here ("
+                    + it
+                    + "), so it can prove no bug that needs a power loss"));
     InterruptHandler.onFirst(this::askToStop);
     InterruptHandler.onTermination(this::askToStop);
     endMillis = System.currentTimeMillis() + TimeUnit.SECONDS.toMillis(plan.seconds());

@@ -137,11 +137,10 @@ public record CrashWorkload(boolean largeValues, boolean transactions, boolean d
   /** The number of the write that each value claims to be from; 0 if it names none. */
   static Map<String, Integer> writes(Map<String, String> values) {
     Map<String, Integer> found = new TreeMap<>();
-    values.forEach(
-        (key, value) -> {
-          Matcher number = NUMBER.matcher(value);
-          found.put(key, number.lookingAt() ? Integer.parseInt(number.group(1)) : 0);
-        });
+    values.forEach((key, value) -> {
+      Matcher number = NUMBER.matcher(value);
+      found.put(key, number.lookingAt() ? Integer.parseInt(number.group(1)) : 0);
+    });
     return found;
   }
 
@@ -170,22 +169,20 @@ public record CrashWorkload(boolean largeValues, boolean transactions, boolean d
     Map<String, Integer> deleted = new HashMap<>();
     IntStream.rangeClosed(1, ledger.sent())
         .filter(this::isDelete)
-        .forEach(
-            it ->
-                deleted.merge(
-                    keys(it).getFirst(),
-                    it,
-                    (earlier, later) -> ledger.isAcknowledged(earlier) ? later : earlier));
+        .forEach(it ->
+            deleted.merge(
+                keys(it).getFirst(),
+                it,
+                (earlier, later) -> ledger.isAcknowledged(earlier) ? later : earlier));
     SortedSet<String> keys = new TreeSet<>();
-    writes.forEach(
-        write -> {
-          for (String key : keys(write)) {
-            int has = found.getOrDefault(key, deleted.getOrDefault(key, 0));
-            if (has < write && (has == 0 || ledger.isAcknowledged(has))) {
-              keys.add(key);
-            }
-          }
-        });
+    writes.forEach(write -> {
+      for (String key : keys(write)) {
+        int has = found.getOrDefault(key, deleted.getOrDefault(key, 0));
+        if (has < write && (has == 0 || ledger.isAcknowledged(has))) {
+          keys.add(key);
+        }
+      }
+    });
     return keys;
   }
 }

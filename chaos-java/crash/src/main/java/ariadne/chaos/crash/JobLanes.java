@@ -95,11 +95,8 @@ final class JobLanes {
   boolean step() throws IOException, InterruptedException {
     boolean isLong = nanoClock.getAsLong() - beganNanos > SAMPLING_NANOS;
     if (isSurveying()) {
-      return step(
-          job ->
-              job.tier <= SURVEY
-                  || job.lane == JobLane.ELECTIONS
-                  || job.lane == JobLane.FAILED_CALLS);
+      return step(job ->
+          job.tier <= SURVEY || job.lane == JobLane.ELECTIONS || job.lane == JobLane.FAILED_CALLS);
     }
     return (isLong && step(QueuedJob::addsCoverage)) || step(job -> true);
   }

@@ -31,13 +31,12 @@ final class OverlappingWrites {
   private void send(Database client, int write) {
     inFlight++;
     var _ =
-        answers.submit(
-            () -> {
-              Database.Reply reply = requests.send(client, write);
-              return reply.status() == Database.ReplyStatus.OK && reply.isServed()
-                  ? OptionalInt.of(write)
-                  : OptionalInt.empty();
-            });
+        answers.submit(() -> {
+          Database.Reply reply = requests.send(client, write);
+          return reply.status() == Database.ReplyStatus.OK && reply.isServed()
+              ? OptionalInt.of(write)
+              : OptionalInt.empty();
+        });
   }
 
   /**

@@ -98,10 +98,8 @@ record PlannedFault(
         }
       }
     }
-    blocksRead.forEach(
-        (file, blocks) ->
-            faults.addAll(
-                reads(origin, steps, file.getFirst(), file.getLast(), List.copyOf(blocks))));
+    blocksRead.forEach((file, blocks) ->
+        faults.addAll(reads(origin, steps, file.getFirst(), file.getLast(), List.copyOf(blocks))));
     return faults;
   }
 

@@ -169,15 +169,14 @@ final class RunRecorder {
         throws IOException {
       Optional<CallFault> hit = fault.filter(it -> hasFailedCall());
       List<CrashSymptom> symptoms = new ArrayList<>();
-      exits.forEach(
-          (node, exit) -> {
-            // SIGBUS is how the kernel reports an I/O error in a mapped file.
-            if (hit.isEmpty()
-                || !node.equals(hit.get().directory())
-                || exit.hasSignalOtherThan(FatalSignal.SIGBUS)) {
-              symptoms.add(exit);
-            }
-          });
+      exits.forEach((node, exit) -> {
+        // SIGBUS is how the kernel reports an I/O error in a mapped file.
+        if (hit.isEmpty()
+            || !node.equals(hit.get().directory())
+            || exit.hasSignalOtherThan(FatalSignal.SIGBUS)) {
+          symptoms.add(exit);
+        }
+      });
       failure
           .filter(it -> fault.isEmpty() && !it.isTimeout() && (exits.isEmpty() || it.isWrongData()))
           .ifPresent(symptoms::add);

@@ -98,13 +98,12 @@ final class RunTimelines {
         calls,
         stages(run, from, to, column),
         rows.entrySet().stream()
-            .map(
-                row ->
-                    new TimelineRow(
-                        FindingText.plain(row.getKey()),
-                        row.getValue().entrySet().stream()
-                            .map(it -> new TimelineTick(it.getKey(), it.getValue()))
-                            .toList()))
+            .map(row ->
+                new TimelineRow(
+                    FindingText.plain(row.getKey()),
+                    row.getValue().entrySet().stream()
+                        .map(it -> new TimelineTick(it.getKey(), it.getValue()))
+                        .toList()))
             .toList(),
         columns.apply(results(run).passed),
         columns.apply(results(run).failed));

@@ -173,16 +173,15 @@ final class Workspace implements AutoCloseable {
     String changes(FileRoles roles) throws IOException {
       Map<String, BasicFileAttributes> now = new HashMap<>(of(directory).files);
       Set<String> changes = new TreeSet<>();
-      files.forEach(
-          (path, before) -> {
-            BasicFileAttributes after = now.remove(path);
-            if (after == null) {
-              changes.add("-" + roles.of(path) + Long.signum(before.size()));
-            } else if (after.size() != before.size()
-                || !after.lastModifiedTime().equals(before.lastModifiedTime())) {
-              changes.add(roles.of(path) + Long.signum(after.size() - before.size()));
-            }
-          });
+      files.forEach((path, before) -> {
+        BasicFileAttributes after = now.remove(path);
+        if (after == null) {
+          changes.add("-" + roles.of(path) + Long.signum(before.size()));
+        } else if (after.size() != before.size()
+            || !after.lastModifiedTime().equals(before.lastModifiedTime())) {
+          changes.add(roles.of(path) + Long.signum(after.size() - before.size()));
+        }
+      });
       now.keySet().forEach(path -> changes.add("+" + roles.of(path)));
       return String.join(" ", changes);
     }

@@ -56,9 +56,9 @@ class CrashWorkloadTest {
     CrashWorkload deleting =
         KeptState.parse(
                 """
-        {:format 2 :workload {:large-values false :transactions true :deletes true}
-         :ledger {:sent 3 :uncertain [] :output nil} :owners [] :nodes nil}
-        """)
+                {:format 2 :workload {:large-values false :transactions true :deletes true}
+                 :ledger {:sent 3 :uncertain [] :output nil} :owners [] :nodes nil}
+                """)
             .workload();
     Map<String, String> values = new TreeMap<>();
     for (int write = 1; write <= 200; write++) {

@@ -45,10 +45,8 @@ final class StateExaminerTest extends MemoryCrashFixture {
     List<ExplorerJob> jobs = new ArrayList<>();
     for (PlannedFault fault : PlannedFault.of(run)) {
       MemoryWorker worker = workers.get(random.nextInt(workers.size()));
-      jobs.add(
-          () ->
-              new FaultExperiment(fault, worker.recorder, worker.examiner, plan())
-                  .run(() -> false));
+      jobs.add(() ->
+          new FaultExperiment(fault, worker.recorder, worker.examiner, plan()).run(() -> false));
     }
     for (CrashMoment at : run.moments()) {
       StateExaminer examiner = workers.get(random.nextInt(workers.size())).examiner;

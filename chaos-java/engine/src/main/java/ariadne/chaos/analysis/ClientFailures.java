@@ -47,10 +47,8 @@ public record ClientFailures(List<Op> unexplained, List<Op> nearFaults) {
             lastOkOfProcess.getOrDefault(op.process(), lastOkOfNode.getOrDefault(op.node(), 0L));
         boolean isEmpty =
             test.answers().of(op).stream()
-                .anyMatch(
-                    it ->
-                        it.meaning() == AnswerMeaning.EMPTY
-                            && !test.answers().isGivenWithoutNode(it));
+                .anyMatch(it ->
+                    it.meaning() == AnswerMeaning.EMPTY && !test.answers().isGivenWithoutNode(it));
         long sinceNanos = op.isLastRead() || isEmpty ? op.timeNanos() : lastOkNanos - GRACE_NANOS;
         boolean isNearFault =
             faults.stream()

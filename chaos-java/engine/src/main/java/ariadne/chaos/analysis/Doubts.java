@@ -126,10 +126,9 @@ public final class Doubts {
   private boolean isClear(AnsweredCall call) {
     return call.completion().isServed()
         && call.answer().stream()
-            .allMatch(
-                it ->
-                    (it.meaning() == AnswerMeaning.SUCCESS && !doubts.containsKey(it))
-                        || it.evidence() == AnswerEvidence.READ_BACK && !it.isOfRead());
+            .allMatch(it ->
+                (it.meaning() == AnswerMeaning.SUCCESS && !doubts.containsKey(it))
+                    || it.evidence() == AnswerEvidence.READ_BACK && !it.isOfRead());
   }
 
   private List<Op> reread(Set<AnsweredCall> confirmed) {

@@ -141,10 +141,9 @@ record HistoryChecks(
     CheckedHistory decisive = withoutLosable.filter(it -> it.anomaly().isPresent()).orElse(all);
     boolean matters =
         findings.stream()
-            .anyMatch(
-                it ->
-                    it.type().isOfHistory()
-                        && (it.standing() != Standing.ALLOWED || it.equals(findings.getFirst())));
+            .anyMatch(it ->
+                it.type().isOfHistory()
+                    && (it.standing() != Standing.ALLOWED || it.equals(findings.getFirst())));
     return !matters ? TestIncidents.NONE : decisive.incidents().showing(reported);
   }
 

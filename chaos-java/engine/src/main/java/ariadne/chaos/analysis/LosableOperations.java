@@ -72,12 +72,11 @@ final class LosableOperations {
     long sentNanos = invocation.timeNanos();
     return wasExecuted
         && windows.stream()
-            .anyMatch(
-                it ->
-                    it.overlaps(sentNanos, op.timeNanos())
-                        || (it.toNanos() < sentNanos
-                            && sentNanos <= it.restoredNanos()
-                            && mayShowLosable(op)));
+            .anyMatch(it ->
+                it.overlaps(sentNanos, op.timeNanos())
+                    || (it.toNanos() < sentNanos
+                        && sentNanos <= it.restoredNanos()
+                        && mayShowLosable(op)));
   }
 
   /** Only registers, sets and transactions show which update an operation has seen. */

@@ -36,12 +36,11 @@ public record PlayedSteps(List<ScenarioResult> attempts, String text) {
             .toArray();
     return ScenarioResult.best(
         test.nemesis().steps().attempts.stream()
-            .map(
-                it ->
-                    it.outcome().compareTo(ScenarioOutcome.INEFFECTIVE) < 0
-                            && LongStream.of(idleNanos).anyMatch(at -> it.includes(at / 1_000_000))
-                        ? it.with(ScenarioOutcome.INEFFECTIVE)
-                        : it)
+            .map(it ->
+                it.outcome().compareTo(ScenarioOutcome.INEFFECTIVE) < 0
+                        && LongStream.of(idleNanos).anyMatch(at -> it.includes(at / 1_000_000))
+                    ? it.with(ScenarioOutcome.INEFFECTIVE)
+                    : it)
             .toList());
   }
 }

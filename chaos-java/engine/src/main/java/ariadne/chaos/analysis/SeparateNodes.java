@@ -52,9 +52,8 @@ public final class SeparateNodes {
     Map<String, Integer> surplus = new HashMap<>();
     ops.stream()
         .filter(op -> op.type() != OpType.INVOKE && op.outcome() != ReplyOutcome.NOT_SENT)
-        .forEach(
-            op ->
-                surplus.merge(op.node(), op.outcome() == ReplyOutcome.DONE ? 1 : -1, Integer::sum));
+        .forEach(op ->
+            surplus.merge(op.node(), op.outcome() == ReplyOutcome.DONE ? 1 : -1, Integer::sum));
     return surplus.values().stream().allMatch(it -> it > 0);
   }
 

@@ -115,12 +115,11 @@ public final class AnyCluster implements ClusterUnderTest {
   public void calibrateFailures() throws InterruptedException {
     String node = clientNodes.getFirst();
     var clients = program.clients();
-    clients.calibrateFailures(
-        () -> {
-          Map<String, String> variables = environment(node);
-          variables.put("LAB_DATA", scratchDirectory(node).toString());
-          return site(node, variables);
-        });
+    clients.calibrateFailures(() -> {
+      Map<String, String> variables = environment(node);
+      variables.put("LAB_DATA", scratchDirectory(node).toString());
+      return site(node, variables);
+    });
   }
 
   private Path scratchDirectory(String node) {

@@ -207,14 +207,13 @@ public final class DatabaseTrial {
     return lab.nodes().stream()
         .filter(advice::hasExited)
         .findFirst()
-        .map(
-            node ->
-                lab.roles().label(node)
-                    + " exited after it began to listen"
-                    + AnyCluster.quote("it", lab.logExcerpt(node))
-                    + "; see "
-                    + lab.logExcerpt(node).file()
-                    + advice.exitHint());
+        .map(node ->
+            lab.roles().label(node)
+                + " exited after it began to listen"
+                + AnyCluster.quote("it", lab.logExcerpt(node))
+                + "; see "
+                + lab.logExcerpt(node).file()
+                + advice.exitHint());
   }
 
   /**

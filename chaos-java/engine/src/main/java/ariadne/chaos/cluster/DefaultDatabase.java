@@ -36,10 +36,9 @@ public interface DefaultDatabase {
   static DefaultDatabase find() {
     return ServiceLoader.load(DefaultDatabase.class)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new BadInput(
-                    "which database? --start COMMAND names the program of one node, --target DIR a"
-                        + " folder of programs"));
+        .orElseThrow(() ->
+            new BadInput(
+                "which database? --start COMMAND names the program of one node, --target DIR a"
+                    + " folder of programs"));
   }
 }

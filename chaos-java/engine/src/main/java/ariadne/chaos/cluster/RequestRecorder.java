@@ -65,10 +65,9 @@ public final class RequestRecorder {
    */
   public synchronized void continueIn(RoundJournal next, long setBackNanos) {
     all().stream()
-        .filter(
-            it ->
-                OF_ALL_ROUNDS.contains(it.purpose())
-                    || (it.purpose() == RequestPurpose.SET_UP && it.startNanos() >= 0))
+        .filter(it ->
+            OF_ALL_ROUNDS.contains(it.purpose())
+                || (it.purpose() == RequestPurpose.SET_UP && it.startNanos() >= 0))
         .forEach(it -> next.add(it.shifted(-setBackNanos)));
     journal = next;
     unjudged = 0;

@@ -43,11 +43,8 @@ record HistoryAnomaly(
             && found.kind() != AnomalyKind.INCOMPATIBLE_ORDER;
     Call origin =
         rejected
-            .or(
-                () ->
-                    calls.reversed().stream()
-                        .filter(it -> isAftermath && !it.isLastRead())
-                        .findFirst())
+            .or(() ->
+                calls.reversed().stream().filter(it -> isAftermath && !it.isLastRead()).findFirst())
             .orElse(witness);
     return new HistoryAnomaly(
         rejected.isPresent() ? HistoryIncidents.REJECTED_WRITE : FindingText.name(found.kind()),

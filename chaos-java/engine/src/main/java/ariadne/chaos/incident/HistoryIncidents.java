@@ -75,14 +75,10 @@ public final class HistoryIncidents {
     example =
         report
             .counterexample()
-            .map(
-                first ->
-                    first.doubt().isEmpty()
-                        ? first
-                        : proofs.stream()
-                            .filter(it -> it.doubt().isEmpty())
-                            .findFirst()
-                            .orElse(first))
+            .map(first ->
+                first.doubt().isEmpty()
+                    ? first
+                    : proofs.stream().filter(it -> it.doubt().isEmpty()).findFirst().orElse(first))
             .map(this::earliestLike);
   }
 
@@ -178,11 +174,10 @@ public final class HistoryIncidents {
     return anomalies.stream()
         .filter(it -> it.found().equals(found))
         .findFirst()
-        .or(
-            () ->
-                found.operations().reversed().stream()
-                    .flatMap(call -> anomalies.stream().filter(it -> it.misses(call)))
-                    .findFirst())
+        .or(() ->
+            found.operations().reversed().stream()
+                .flatMap(call -> anomalies.stream().filter(it -> it.misses(call)))
+                .findFirst())
         .orElseGet(() -> HistoryAnomaly.of(found));
   }
 

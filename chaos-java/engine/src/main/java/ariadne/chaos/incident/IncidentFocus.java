@@ -32,9 +32,8 @@ record IncidentFocus(Incident incident, List<FaultRecord> faults) {
   /** The times differ in a Jepsen test, whose evidence begins with the request for a fault. */
   private static Stream<FaultRecord> recordsOf(InjectedFault fault, List<FaultRecord> records) {
     Comparator<FaultRecord> distance =
-        Comparator.comparing(
-                (FaultRecord it) ->
-                    it.startNanos() < fault.startNanos() || it.startNanos() > fault.endNanos())
+        Comparator.comparing((FaultRecord it) ->
+                it.startNanos() < fault.startNanos() || it.startNanos() > fault.endNanos())
             .thenComparing(it -> !it.kind().equals(fault.kind().label()))
             .thenComparingLong(it -> Math.abs(it.startNanos() - fault.activeNanos()));
     return records.stream().min(distance).stream()

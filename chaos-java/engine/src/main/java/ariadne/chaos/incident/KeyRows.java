@@ -124,11 +124,10 @@ final class KeyRows {
   private void promotePrelude(
       Incident incident, List<TimelineEvent> rows, Map<Integer, Double> costs) {
     rows.stream()
-        .filter(
-            row ->
-                row.isPlaced()
-                    && row.nanos() <= incident.revealedNanos()
-                    && incident.nodes().containsAll(row.nodes()))
+        .filter(row ->
+            row.isPlaced()
+                && row.nanos() <= incident.revealedNanos()
+                && incident.nodes().containsAll(row.nodes()))
         .filter(row -> isRare(row) && !is(LineRelevance.VERBOSE, row))
         .sorted(Comparator.comparingLong(TimelineEvent::nanos).reversed())
         .limit((long) PRELUDE_ROWS * incident.nodes().size())

@@ -56,10 +56,8 @@ record LateStamps(Instant start, List<FaultRecord> skews, List<MeasuredOffset> s
     boolean isUnclear =
         Math.abs(offsetMillis) < MAX_DELAY_NANOS / MILLI
             && skews.stream()
-                .anyMatch(
-                    it ->
-                        it.startNanos() <= nanos + 50 * MILLI
-                            && nanos <= it.endNanos() + 50 * MILLI);
+                .anyMatch(it ->
+                    it.startNanos() <= nanos + 50 * MILLI && nanos <= it.endNanos() + 50 * MILLI);
     return isUnclear || delay.abs().toSeconds() > 1 ? Long.MAX_VALUE : delay.toNanos();
   }
 }

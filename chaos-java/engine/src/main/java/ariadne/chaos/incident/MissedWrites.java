@@ -186,14 +186,13 @@ final class MissedWrites {
         .filter(
             it -> doneBy(it) < stale.start() && age(stale, it, stale) == StaleSequel.ReadAge.OLDER)
         .findFirst()
-        .map(
-            write ->
-                StaleSequel.of(
-                    stale,
-                    reads.stream().filter(it -> it.start() > doneBy(write)).toList(),
-                    it -> age(it, write, stale),
-                    isMissedByAll(write, stale, nodes),
-                    Optional.of(write).filter(it -> sightings(it).isEmpty())));
+        .map(write ->
+            StaleSequel.of(
+                stale,
+                reads.stream().filter(it -> it.start() > doneBy(write)).toList(),
+                it -> age(it, write, stale),
+                isMissedByAll(write, stale, nodes),
+                Optional.of(write).filter(it -> sightings(it).isEmpty())));
   }
 
   /** Whether each node's last read began after the last overwrite, and still missed the write. */
@@ -206,11 +205,10 @@ final class MissedWrites {
     return !nodes.isEmpty()
         && nodes.stream()
             .map(node -> lastReadByNode.get(List.of(node)))
-            .allMatch(
-                last ->
-                    last != null
-                        && last.start() > overwritten
-                        && age(last, write, stale) == StaleSequel.ReadAge.OLDER);
+            .allMatch(last ->
+                last != null
+                    && last.start() > overwritten
+                    && age(last, write, stale) == StaleSequel.ReadAge.OLDER);
   }
 
   private StaleSequel.ReadAge age(Call read, Call write, Call stale) {

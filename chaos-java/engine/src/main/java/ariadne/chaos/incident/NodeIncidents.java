@@ -85,10 +85,9 @@ public final class NodeIncidents {
     String request = partial.map(RecordedRequest::name).orElse("write");
     Optional<Long> worked = successes(failure.node(), partial, ops).max(Long::compare);
     List<IncidentStep> proof = new ArrayList<>();
-    worked.ifPresent(
-        it ->
-            proof.add(
-                new IncidentStep(node, it, "its last acknowledged " + request, Nearness.AT_CAUSE)));
+    worked.ifPresent(it ->
+        proof.add(
+            new IncidentStep(node, it, "its last acknowledged " + request, Nearness.AT_CAUSE)));
     long healed = text.evidence().recovery().healedNanos();
     proof.add(
         new IncidentStep(List.of(), healed, "the lab has ended all faults", Nearness.AFTERMATH));
@@ -131,13 +130,10 @@ public final class NodeIncidents {
   static Stream<Long> successes(String node, Optional<RecordedRequest> like, List<Op> ops) {
     return ops.stream()
         .filter(op -> op.byClient() && op.isServed() && node.equals(op.responder()))
-        .filter(
-            op ->
-                like.map(
-                        it ->
-                            it.kind().equals(op.f())
-                                && List.of("", "" + op.key()).contains(it.key()))
-                    .orElseGet(() -> RequestLog.isWrite(op)))
+        .filter(op ->
+            like.map(
+                    it -> it.kind().equals(op.f()) && List.of("", "" + op.key()).contains(it.key()))
+                .orElseGet(() -> RequestLog.isWrite(op)))
         .map(Op::timeNanos);
   }
 

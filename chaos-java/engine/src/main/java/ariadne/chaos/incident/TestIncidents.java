@@ -43,14 +43,13 @@ public record TestIncidents(List<Incident> all, String shared, Optional<Incident
   /** The first incident that shows a finding. */
   public Optional<Incident> first(TestFinding finding) {
     return all.stream()
-        .filter(
-            it ->
-                switch (it.kind()) {
-                  case ANOMALIES -> finding.type().isOfHistory();
-                  case NODE_FAILURE ->
-                      it.nodes().equals(finding.nodes()) && it.revealedNanos() == finding.nanos();
-                  case OUTAGE -> finding.type() == FindingType.LOW_AVAILABILITY;
-                })
+        .filter(it ->
+            switch (it.kind()) {
+              case ANOMALIES -> finding.type().isOfHistory();
+              case NODE_FAILURE ->
+                  it.nodes().equals(finding.nodes()) && it.revealedNanos() == finding.nanos();
+              case OUTAGE -> finding.type() == FindingType.LOW_AVAILABILITY;
+            })
         .findFirst();
   }
 
@@ -62,9 +61,8 @@ public record TestIncidents(List<Incident> all, String shared, Optional<Incident
     List<Incident> failures = all.stream().filter(it -> it.kind() != IncidentKind.OUTAGE).toList();
     return !failures.isEmpty()
         && failures.stream()
-            .allMatch(
-                incident ->
-                    faults.stream().anyMatch(it -> it.kind() == kind && follows(incident, it)));
+            .allMatch(incident ->
+                faults.stream().anyMatch(it -> it.kind() == kind && follows(incident, it)));
   }
 
   private static boolean follows(Incident incident, InjectedFault fault) {
@@ -74,11 +72,10 @@ public record TestIncidents(List<Incident> all, String shared, Optional<Incident
     }
     return incident.proof().stream()
         .filter(step -> step.nearness() != Incident.Nearness.BACKGROUND)
-        .anyMatch(
-            step ->
-                fault.startNanos() <= step.nanos()
-                    && step.nanos() <= fault.endNanos()
-                    && step.nodes().stream().anyMatch(fault::hits));
+        .anyMatch(step ->
+            fault.startNanos() <= step.nanos()
+                && step.nanos() <= fault.endNanos()
+                && step.nodes().stream().anyMatch(fault::hits));
   }
 
   public String summary() {

@@ -206,10 +206,8 @@ public final class TimelineBuilder {
       if (log.source() == LogTimeSource.RECORDED) {
         List<FaultRecord> skews =
             test.faults().stream()
-                .filter(
-                    it ->
-                        it.kind().equals(FaultKind.CLOCK.label())
-                            && it.lanes().contains(log.node()))
+                .filter(it ->
+                    it.kind().equals(FaultKind.CLOCK.label()) && it.lanes().contains(log.node()))
                 .toList();
         new LateStamps(test.start(), skews, offsets.get(log.node())).correct(lines);
       }
@@ -238,11 +236,10 @@ public final class TimelineBuilder {
     }
     // New traces come first, ordered by their distance from the crash or wrong response.
     all.sort(
-        Comparator.comparingLong(
-            it ->
-                it.isNew()
-                    ? Math.abs(it.nanos() - incidents.getFirst().revealedNanos())
-                    : Long.MAX_VALUE - (it.recurs() ? 1 : 0)));
+        Comparator.comparingLong(it ->
+            it.isNew()
+                ? Math.abs(it.nanos() - incidents.getFirst().revealedNanos())
+                : Long.MAX_VALUE - (it.recurs() ? 1 : 0)));
     omitted.merge(
         "stack trace",
         all.stream().skip(MAX_TRACES).mapToLong(LoggedTrace::count).sum(),

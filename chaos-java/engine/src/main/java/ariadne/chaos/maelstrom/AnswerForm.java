@@ -76,11 +76,8 @@ enum AnswerForm {
     return value == null
         || value instanceof List<?> all
             && all.stream()
-                .allMatch(
-                    each ->
-                        each instanceof List<?> pair
-                            && pair.size() == 2
-                            && isNumber(pair.getFirst()));
+                .allMatch(each ->
+                    each instanceof List<?> pair && pair.size() == 2 && isNumber(pair.getFirst()));
   }
 
   /**

@@ -139,12 +139,11 @@ interface MessageService {
       }
 
       private void takeFrom(Copy other) {
-        other.times.forEach(
-            (key, time) -> {
-              if (time > times.getOrDefault(key, 0L)) {
-                put(key, other.values.get(key), time);
-              }
-            });
+        other.times.forEach((key, time) -> {
+          if (time > times.getOrDefault(key, 0L)) {
+            put(key, other.values.get(key), time);
+          }
+        });
       }
     }
 

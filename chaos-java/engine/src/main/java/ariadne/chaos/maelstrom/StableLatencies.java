@@ -61,16 +61,14 @@ public final class StableLatencies {
 
   private static void see(
       Map<Object, SentMessage> messages, Set<?> seen, Op invocation, long returnedNanos) {
-    messages.forEach(
-        (value, message) -> {
-          if (seen.contains(value)) {
-            message.knownNanos = Math.min(message.knownNanos, returnedNanos);
-            message.lastPresent = Math.max(message.lastPresent, invocation.index());
-          } else if (message.lastAbsent == null
-              || message.lastAbsent.index() < invocation.index()) {
-            message.lastAbsent = invocation;
-          }
-        });
+    messages.forEach((value, message) -> {
+      if (seen.contains(value)) {
+        message.knownNanos = Math.min(message.knownNanos, returnedNanos);
+        message.lastPresent = Math.max(message.lastPresent, invocation.index());
+      } else if (message.lastAbsent == null || message.lastAbsent.index() < invocation.index()) {
+        message.lastAbsent = invocation;
+      }
+    });
   }
 
   /** {@code {0 0, 0.5 312, 0.95 420, 0.99 587, 1 766}}, in milliseconds; empty without messages. */

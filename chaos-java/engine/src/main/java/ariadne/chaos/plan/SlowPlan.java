@@ -53,19 +53,18 @@ public record SlowPlan(TestSpec plan, StoreCapacity capacity) {
         BigDecimal.valueOf(RATE_FACTOR * clients() / loaded)
             .round(new MathContext(2))
             .doubleValue();
-    return plan.with(
-        it -> {
-          it.concurrency = clients();
-          it.rate = may(ScalableSetting.RATE) ? Math.min(it.rate, rate) : it.rate;
-          it.timeLimitSeconds =
-              atLeast(
-                  ScalableSetting.TIME_LIMIT,
-                  it.timeLimitSeconds,
-                  Math.max(OPERATIONS * alone, LOADED_OPERATIONS * loaded));
-          it.startSeconds =
-              atLeast(ScalableSetting.START_SECONDS, it.startSeconds, RECOVERY_OPERATIONS * loaded);
-          it.tempo = new TestTempo(Set.of(), Optional.of(timing(alone)), plan.runsOn(), true);
-        });
+    return plan.with(it -> {
+      it.concurrency = clients();
+      it.rate = may(ScalableSetting.RATE) ? Math.min(it.rate, rate) : it.rate;
+      it.timeLimitSeconds =
+          atLeast(
+              ScalableSetting.TIME_LIMIT,
+              it.timeLimitSeconds,
+              Math.max(OPERATIONS * alone, LOADED_OPERATIONS * loaded));
+      it.startSeconds =
+          atLeast(ScalableSetting.START_SECONDS, it.startSeconds, RECOVERY_OPERATIONS * loaded);
+      it.tempo = new TestTempo(Set.of(), Optional.of(timing(alone)), plan.runsOn(), true);
+    });
   }
 
   /** The workload to run. The many keys of the default one would take minutes to read. */

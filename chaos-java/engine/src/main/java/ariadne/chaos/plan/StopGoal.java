@@ -33,18 +33,15 @@ public record StopGoal(List<String> alternatives) {
   /** Whether the test must find out if missing writes stay lost, whatever else it has proved. */
   public boolean wantsLostWrites() {
     return alternatives.stream()
-        .anyMatch(
-            it ->
-                FindingGroup.isOfLostWrites(it)
-                    || it.contains(LOST_WRITES.alternatives.getFirst()));
+        .anyMatch(it ->
+            FindingGroup.isOfLostWrites(it) || it.contains(LOST_WRITES.alternatives.getFirst()));
   }
 
   public boolean isMetBy(TestFinding finding, Evidence evidence) {
     return alternatives.stream()
-        .anyMatch(
-            it ->
-                it.equals(FindingGroup.of(finding, evidence))
-                    || FindingTags.of(finding).containsAll(List.of(it.split(" "))));
+        .anyMatch(it ->
+            it.equals(FindingGroup.of(finding, evidence))
+                || FindingTags.of(finding).containsAll(List.of(it.split(" "))));
   }
 
   List<String> arguments() {

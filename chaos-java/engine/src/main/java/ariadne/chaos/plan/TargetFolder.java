@@ -226,11 +226,10 @@ public record TargetFolder(Path path, Map<String, String> properties, String rol
   /** The declared tasks of the program {@code maintain}; empty if it must not run. */
   public List<String> maintenance() {
     List<String> tasks = list("maintain");
-    tasks.forEach(
-        task ->
-            require(
-                task.matches(ProgramFault.NAME),
-                "target.properties: maintain " + task + ": a task is one word, such as compact"));
+    tasks.forEach(task ->
+        require(
+            task.matches(ProgramFault.NAME),
+            "target.properties: maintain " + task + ": a task is one word, such as compact"));
     require(
         tasks.isEmpty() || !program("maintain").isEmpty(),
         "target.properties declares maintain, but there is no such program in " + path);
@@ -253,15 +252,14 @@ public record TargetFolder(Path path, Map<String, String> properties, String rol
   /** The text that a node logs at each declared event, by the name of the event. */
   public SortedMap<String, String> events() {
     SortedMap<String, String> events = new TreeMap<>();
-    properties.forEach(
-        (key, text) -> {
-          if (key.matches(EVENT)) {
-            require(
-                text.lines().count() == 1,
-                "target.properties: " + key + " needs a part of one log line");
-            events.put(key.substring(key.indexOf('.') + 1), text);
-          }
-        });
+    properties.forEach((key, text) -> {
+      if (key.matches(EVENT)) {
+        require(
+            text.lines().count() == 1,
+            "target.properties: " + key + " needs a part of one log line");
+        events.put(key.substring(key.indexOf('.') + 1), text);
+      }
+    });
     return events;
   }
 
@@ -315,11 +313,10 @@ public record TargetFolder(Path path, Map<String, String> properties, String rol
   public List<String> withShapes(List<String> nemeses, boolean isRemote) {
     List<String> roles = roles().names();
     return nemeses.stream()
-        .map(
-            nemesis ->
-                FaultAims.NONE
-                    .plus(List.of(nemesis), roles)
-                    .addTo(withShapes(FaultAims.strip(nemesis, roles), isRemote)))
+        .map(nemesis ->
+            FaultAims.NONE
+                .plus(List.of(nemesis), roles)
+                .addTo(withShapes(FaultAims.strip(nemesis, roles), isRemote)))
         .toList();
   }
 

@@ -190,12 +190,11 @@ public record TestSpec(
       return this;
     }
     String name = isolation.matches("snapshot|repeatable-read") ? "snapshot-isolation" : isolation;
-    return with(
-        it -> {
-          it.level = IsolationLevel.named(name);
-          it.targetOptions =
-              Stream.concat(option("--level", name).stream(), targetOptions.stream()).toList();
-        });
+    return with(it -> {
+      it.level = IsolationLevel.named(name);
+      it.targetOptions =
+          Stream.concat(option("--level", name).stream(), targetOptions.stream()).toList();
+    });
   }
 
   /** The limits that the faults must keep at every moment. */

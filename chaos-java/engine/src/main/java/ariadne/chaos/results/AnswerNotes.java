@@ -60,12 +60,11 @@ record AnswerNotes(List<Op> ops, AnswerRules rules) {
             .toList();
     return applied.stream()
         .findFirst()
-        .map(
-            it ->
-                ("%s took effect although the status was a refusal: \"%s\". That text leaves the"
-                        + " outcome open; if your clients trust the status, mark it by --refusal"
-                        + " REGEX, and the test fails")
-                    .formatted(ReportFormatter.counted(applied.size(), "update"), it.example()));
+        .map(it ->
+            ("%s took effect although the status was a refusal: \"%s\". That text leaves the"
+                    + " outcome open; if your clients trust the status, mark it by --refusal"
+                    + " REGEX, and the test fails")
+                .formatted(ReportFormatter.counted(applied.size(), "update"), it.example()));
   }
 
   /** A store that throttles the lab gets less load than the options suggest. */

@@ -18,14 +18,13 @@ public record EventCoverage(Map<String, Long> counts) {
   public Optional<String> sentence() {
     StringJoiner reached = new StringJoiner(", ", "Reached: ", ". ").setEmptyValue("");
     StringJoiner missed = new StringJoiner(", ", "Never reached: ", ".").setEmptyValue("");
-    counts.forEach(
-        (name, count) -> {
-          if (count == 0) {
-            missed.add(name);
-          } else {
-            reached.add(name + " " + count);
-          }
-        });
+    counts.forEach((name, count) -> {
+      if (count == 0) {
+        missed.add(name);
+      } else {
+        reached.add(name + " " + count);
+      }
+    });
     return Optional.of((reached.toString() + missed).strip()).filter(text -> !text.isEmpty());
   }
 }

@@ -75,12 +75,11 @@ record EvidenceNotes(JudgedTest result, TestSummary summary) {
     Optional<TestFinding> finding = result.decisive();
     return finding
         .flatMap(result.text()::run)
-        .map(
-            run ->
-                notes(
-                    "log " + run.node(),
-                    result.text().log(finding.orElseThrow(), MAX_LOG_LINES),
-                    NotePriority.HIGH))
+        .map(run ->
+            notes(
+                "log " + run.node(),
+                result.text().log(finding.orElseThrow(), MAX_LOG_LINES),
+                NotePriority.HIGH))
         .orElse(List.of());
   }
 
@@ -177,16 +176,15 @@ record EvidenceNotes(JudgedTest result, TestSummary summary) {
     return result.messages().messages().stream()
         .filter(message -> !message.lost().isEmpty())
         .limit(MAX_LOST_MESSAGES)
-        .map(
-            message ->
-                String.format(
-                    Locale.ROOT,
-                    "%.3f s, %s to %s: %s (%s)",
-                    message.sentNanos() / 1e9,
-                    message.from(),
-                    message.to(),
-                    CallFormatter.shortened(message.text()),
-                    message.lost()))
+        .map(message ->
+            String.format(
+                Locale.ROOT,
+                "%.3f s, %s to %s: %s (%s)",
+                message.sentNanos() / 1e9,
+                message.from(),
+                message.to(),
+                CallFormatter.shortened(message.text()),
+                message.lost()))
         .toList();
   }
 }

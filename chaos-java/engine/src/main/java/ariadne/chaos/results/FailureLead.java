@@ -311,9 +311,8 @@ public record FailureLead(
     String name = wasDeleted ? HistoryIncidents.DELETED_KEY : FindingText.name(found.kind());
     return ofCalls(name, requests(subjects), predicate, faults, window)
         .map(it -> new FailureLead(it.anomaly, it.nodes, it.observation, it.mentions, sequel))
-        .map(
-            it ->
-                contradicted.map(call -> it.withEarlier(call, found.culprit(), faults)).orElse(it));
+        .map(it ->
+            contradicted.map(call -> it.withEarlier(call, found.culprit(), faults)).orElse(it));
   }
 
   /**

@@ -119,14 +119,13 @@ record NodeFactsBuilder(JudgedTest judged, TestSummary summary) {
     return finding.nodes().stream()
         .flatMap(node -> judged.evidence().runAt(node, healedNanos).stream())
         .filter(run -> run.listeningNanos().isPresent() && run.endNanos() > healedNanos)
-        .map(
-            run ->
-                new Downtime(
-                    run.node(),
-                    Math.max(0, run.lastWorkedNanos().orElse(healedNanos)),
-                    run.endNanos(),
-                    "did not recover",
-                    UNORDERED))
+        .map(run ->
+            new Downtime(
+                run.node(),
+                Math.max(0, run.lastWorkedNanos().orElse(healedNanos)),
+                run.endNanos(),
+                "did not recover",
+                UNORDERED))
         .toList();
   }
 }

@@ -39,11 +39,10 @@ public record NodeFault(
         new NodeFault(node, fault, new TimeSpan(start, end), certain, fault.cutLinks());
     // The fault lead names only the winner, and cuts off any other node.
     return Optional.of(seen)
-        .filter(
-            it ->
-                it.links.isPresent()
-                    ? !it.unheard().isEmpty() || !it.unreached().isEmpty()
-                    : fault.hits(node) || fault.kind() == FaultKind.LEAD);
+        .filter(it ->
+            it.links.isPresent()
+                ? !it.unheard().isEmpty() || !it.unreached().isEmpty()
+                : fault.hits(node) || fault.kind() == FaultKind.LEAD);
   }
 
   public FaultKind kind() {

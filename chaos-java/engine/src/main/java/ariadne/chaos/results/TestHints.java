@@ -86,11 +86,10 @@ record TestHints(JudgedTest result, TestSummary summary) {
 
   private Stream<Counterexample> counterexamples() {
     return result.analysis().report().failures().stream()
-        .flatMap(
-            it ->
-                it.verdict() instanceof Verdict.Invalid invalid
-                    ? Stream.of(invalid.counterexample())
-                    : Stream.empty());
+        .flatMap(it ->
+            it.verdict() instanceof Verdict.Invalid invalid
+                ? Stream.of(invalid.counterexample())
+                : Stream.empty());
   }
 
   /** Whether {@code --may-lag} could excuse the anomaly. */

@@ -189,11 +189,10 @@ record TestNotes(JudgedTest result, TestSummary summary) {
           .filter(it -> it.type() == OutageType.UNRELIABLE)
           .filter(it -> !result.evidence().recovery().last().fails(it.nodes().getFirst()))
           .limit(MAX_UNRELIABLE)
-          .map(
-              it ->
-                  result.text().outage(it)
-                      + ". That is most of what it owed while no fault was active on it and its"
-                      + " peers answered")
+          .map(it ->
+              result.text().outage(it)
+                  + ". That is most of what it owed while no fault was active on it and its"
+                  + " peers answered")
           .forEach(warnings::add);
     }
     return warnings;

@@ -44,11 +44,10 @@ public record VerdictPrinter(TestOutput output, boolean isVerbose) {
     print(result.verdict());
     result
         .sections()
-        .forEach(
-            (heading, cards) -> {
-              output.out().println("\n" + heading + ":");
-              cards.forEach(card -> print(card, result.directory()));
-            });
+        .forEach((heading, cards) -> {
+          output.out().println("\n" + heading + ":");
+          cards.forEach(card -> print(card, result.directory()));
+        });
     output.out().println();
     for (RunNote note : isVerbose ? notes : select(notes, room)) {
       output.print(note.label(), note.text());

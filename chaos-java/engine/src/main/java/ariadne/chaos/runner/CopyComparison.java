@@ -141,14 +141,13 @@ final class CopyComparison implements AutoCloseable {
   }
 
   private boolean readFromCluster(Op read) throws InterruptedException {
-    return askCluster(
-        client -> {
-          Op answer = workload.execute(read, client, clock);
-          if (answer.type() == OpType.OK) {
-            expected.put(read.key(), answer);
-          }
-          return answer.type() == OpType.OK;
-        });
+    return askCluster(client -> {
+      Op answer = workload.execute(read, client, clock);
+      if (answer.type() == OpType.OK) {
+        expected.put(read.key(), answer);
+      }
+      return answer.type() == OpType.OK;
+    });
   }
 
   private boolean askCluster(NodeTurns.NodeAttempt<Database> request) throws InterruptedException {

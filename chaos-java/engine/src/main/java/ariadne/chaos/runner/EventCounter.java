@@ -28,10 +28,8 @@ final class EventCounter {
     texts.keySet().forEach(name -> counts.put(name, 0L));
     logs.stream()
         .flatMap(LogSection::lines)
-        .forEach(
-            line ->
-                counts.replaceAll(
-                    (name, count) -> line.contains(texts.get(name)) ? count + 1 : count));
+        .forEach(line ->
+            counts.replaceAll((name, count) -> line.contains(texts.get(name)) ? count + 1 : count));
     return counts;
   }
 }

@@ -49,10 +49,8 @@ final class FaultMeter {
   /** The calls since the start, for each node that had some. */
   private Map<String, AffectedCalls> sinceStart() {
     Map<String, AffectedCalls> calls = affectedCalls();
-    calls.replaceAll(
-        (node, now) ->
-            new AffectedCalls(
-                now.count() - before.getOrDefault(node, now).count(), now.lastMillis()));
+    calls.replaceAll((node, now) ->
+        new AffectedCalls(now.count() - before.getOrDefault(node, now).count(), now.lastMillis()));
     calls.values().removeIf(it -> it.count() == 0);
     return calls;
   }

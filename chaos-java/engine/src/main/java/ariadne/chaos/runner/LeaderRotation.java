@@ -126,9 +126,8 @@ final class LeaderRotation {
 
     // If the target's program fails, its previous answer stays.
     reads.serving().cluster().leaders().stream()
-        .filter(
-            node ->
-                current.contains(node) || (quorum(to).contains(node) && !reported.contains(node)))
+        .filter(node ->
+            current.contains(node) || (quorum(to).contains(node) && !reported.contains(node)))
         .forEach(leaders::add);
     noteRedirects(quorum(to), responders);
     return true;

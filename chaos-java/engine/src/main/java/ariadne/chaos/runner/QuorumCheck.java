@@ -124,15 +124,14 @@ record QuorumCheck(
     long timeoutNanos = reads.serving().timeScale().window(nanos, isFull ? 20 : 4);
     long startNanos = clock.getAsLong();
     return !isCancelled.getAsBoolean()
-        && cluster.isolate(
-            isolation -> {
-              if (isolation.replaceBy(step.isolation().orElseThrow(), fullNanos())) {
-                write(quorum, clock.getAsLong() + timeoutNanos);
-              }
-              List<String> sorted = quorum.stream().sorted().toList();
-              boolean hadFullTime = isFull && !isCancelled.getAsBoolean();
-              journal.add(new QuorumIsolation(sorted, startNanos, clock.getAsLong(), hadFullTime));
-            });
+        && cluster.isolate(isolation -> {
+          if (isolation.replaceBy(step.isolation().orElseThrow(), fullNanos())) {
+            write(quorum, clock.getAsLong() + timeoutNanos);
+          }
+          List<String> sorted = quorum.stream().sorted().toList();
+          boolean hadFullTime = isFull && !isCancelled.getAsBoolean();
+          journal.add(new QuorumIsolation(sorted, startNanos, clock.getAsLong(), hadFullTime));
+        });
   }
 
   /** Sends one key after another to each node, until one acknowledges it or the time is up. */

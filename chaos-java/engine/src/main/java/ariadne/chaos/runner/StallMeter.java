@@ -66,10 +66,9 @@ final class StallMeter implements AutoCloseable {
     return new LabDelays(
         byStart.values().stream()
             .filter(it -> it.overlapNanos(fromNanos, toNanos) > 0)
-            .map(
-                it ->
-                    new TimeSpan(
-                        Math.max(fromNanos, it.startNanos()), Math.min(toNanos, it.endNanos())))
+            .map(it ->
+                new TimeSpan(
+                    Math.max(fromNanos, it.startNanos()), Math.min(toNanos, it.endNanos())))
             .toList());
   }
 

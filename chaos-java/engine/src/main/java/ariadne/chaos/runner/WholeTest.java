@@ -91,14 +91,13 @@ public final class WholeTest {
     JournalWriter writer = new JournalWriter(store.path());
     UnfinishedRun run = new UnfinishedRun(reason -> abort(reason, store, writer));
     try {
-      return run.guard(
-          () -> {
-            printPlan(labFactory);
-            new TestFiles(plan, store).write(now, labFactory);
-            runInLab(labFactory, connector, store, writer);
-            return conclude(
-                store, run, writer, () -> new TestFiles(last.plan(), store).write(now, labFactory));
-          });
+      return run.guard(() -> {
+        printPlan(labFactory);
+        new TestFiles(plan, store).write(now, labFactory);
+        runInLab(labFactory, connector, store, writer);
+        return conclude(
+            store, run, writer, () -> new TestFiles(last.plan(), store).write(now, labFactory));
+      });
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
       if (proof.get() == null) {
         throw e;
@@ -144,14 +143,13 @@ public final class WholeTest {
     TestFiles.PreparedResult prepared = files.prepare(judged, notes());
     RunResult result = prepared.result();
     proof.set(result.validity() == Validity.INVALID ? result.findings().getFirst() : null);
-    run.finish(
-        () -> {
-          writer.close(true);
-          writeOptions.run();
-          prepared.write().run();
-          files.addRound(judged, last.workloads(), output.notes());
-          publish(store);
-        });
+    run.finish(() -> {
+      writer.close(true);
+      writeOptions.run();
+      prepared.write().run();
+      files.addRound(judged, last.workloads(), output.notes());
+      publish(store);
+    });
     StoredTests.updateIndex(plan.store(), output);
     output.clear();
     printer.print(result);

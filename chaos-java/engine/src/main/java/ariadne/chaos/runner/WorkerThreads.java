@@ -32,12 +32,11 @@ final class WorkerThreads {
 
   /** Ends the workers that have no request in flight. The recorder must have stopped. */
   void endWaiting() {
-    threads.forEach(
-        (worker, thread) -> {
-          if (worker.isWaiting()) {
-            thread.interrupt();
-          }
-        });
+    threads.forEach((worker, thread) -> {
+      if (worker.isWaiting()) {
+        thread.interrupt();
+      }
+    });
   }
 
   /** Blocks until all have ended. */

@@ -89,9 +89,8 @@ public final class DatabaseCache {
         Thread.ofPlatform()
             .daemon()
             .name("fetch output")
-            .start(
-                () ->
-                    process.errorReader().lines().map(Secrets::mask).forEach(System.err::println));
+            .start(() ->
+                process.errorReader().lines().map(Secrets::mask).forEach(System.err::println));
     int exitCode = process.waitFor();
     printer.join(OUTPUT_MILLIS);
     return exitCode;

@@ -42,11 +42,10 @@ final class EarnedPassTest {
   @TempDir private Path directory;
 
   private static TestSpec plan(FaultDemand demand, String required, String... nemeses) {
-    return TestFixture.PLAN.with(
-        it -> {
-          it.nemeses = List.of(nemeses);
-          it.demands = new TestDemands(demand, Requirement.parse(required));
-        });
+    return TestFixture.PLAN.with(it -> {
+      it.nemeses = List.of(nemeses);
+      it.demands = new TestDemands(demand, Requirement.parse(required));
+    });
   }
 
   private static TestSpec named(String... nemeses) {

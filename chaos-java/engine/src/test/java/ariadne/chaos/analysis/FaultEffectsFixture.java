@@ -21,10 +21,9 @@ final class FaultEffectsFixture {
     return FaultSchedule.parse(FaultSchedule.FIRST_LINE + "\n" + schedule, 1_000_000)
         .faults()
         .stream()
-        .map(
-            it ->
-                occurred(
-                    it.resolve(nodes, List.of()), it.startMillis() * MILLI, it.endMillis() * MILLI))
+        .map(it ->
+            occurred(
+                it.resolve(nodes, List.of()), it.startMillis() * MILLI, it.endMillis() * MILLI))
         .toList();
   }
 
@@ -48,20 +47,19 @@ final class FaultEffectsFixture {
 
   static List<FaultRecord> listed(List<InjectedFault> faults) {
     return faults.stream()
-        .map(
-            it ->
-                new FaultRecord(
-                    it.kind().label(),
-                    "",
-                    it.description(),
-                    it.nodes(),
-                    "",
-                    it.startNanos(),
-                    it.endNanos(),
-                    "",
-                    new FaultLook("F", "earth"),
-                    "",
-                    it.nodes()))
+        .map(it ->
+            new FaultRecord(
+                it.kind().label(),
+                "",
+                it.description(),
+                it.nodes(),
+                "",
+                it.startNanos(),
+                it.endNanos(),
+                "",
+                new FaultLook("F", "earth"),
+                "",
+                it.nodes()))
         .toList();
   }
 }

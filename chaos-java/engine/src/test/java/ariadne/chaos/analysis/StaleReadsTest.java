@@ -163,14 +163,13 @@ final class StaleReadsTest {
             false,
             read.info("timed out", FINAL_NANOS + 1),
             false)
-        .forEach(
-            (completion, expected) -> {
-              ops.add(completion);
-              assertThat(StaleReads.haveEnded(ops, model, FINAL_NANOS))
-                  .as("%s", completion)
-                  .isEqualTo(expected);
-              ops.removeLast();
-            });
+        .forEach((completion, expected) -> {
+          ops.add(completion);
+          assertThat(StaleReads.haveEnded(ops, model, FINAL_NANOS))
+              .as("%s", completion)
+              .isEqualTo(expected);
+          ops.removeLast();
+        });
   }
 
   @Test

@@ -171,12 +171,11 @@ public final class SyntheticRecord {
         && !hasReadStale
         && nanos >= store.bugNanos()
         && ops.stream()
-            .anyMatch(
-                it ->
-                    it.type() == OpType.OK
-                        && it.key().equals(key)
-                        && it.value() != null
-                        && it.timeNanos() < nanos)) {
+            .anyMatch(it ->
+                it.type() == OpType.OK
+                    && it.key().equals(key)
+                    && it.value() != null
+                    && it.timeNanos() < nanos)) {
       hasReadStale = true;
       return null;
     }

@@ -267,14 +267,13 @@ record SyntheticStore(
             bug,
             losesData ? ", loses data" : "",
             faults.stream()
-                .map(
-                    it ->
-                        "%s %s %d-%d ms"
-                            .formatted(
-                                it.kind(),
-                                it.nodes(),
-                                it.startNanos() / 1_000_000,
-                                it.endNanos() / 1_000_000))
+                .map(it ->
+                    "%s %s %d-%d ms"
+                        .formatted(
+                            it.kind(),
+                            it.nodes(),
+                            it.startNanos() / 1_000_000,
+                            it.endNanos() / 1_000_000))
                 .toList());
   }
 }

@@ -100,13 +100,12 @@ final class ServingCheckTest {
     List<Long> waitsMillis = new ArrayList<>();
     AtomicLong freeMillis = new AtomicLong();
     ServingCheck check =
-        check(
-            (node, function) -> {
-              long waitMillis = Math.max(0, freeMillis.get() - nowNanos / 1_000_000);
-              waitsMillis.add(waitMillis);
-              freeMillis.set(nowNanos / 1_000_000 + waitMillis + 4_000);
-              return after(waitMillis + 4_000, function);
-            });
+        check((node, function) -> {
+          long waitMillis = Math.max(0, freeMillis.get() - nowNanos / 1_000_000);
+          waitsMillis.add(waitMillis);
+          freeMillis.set(nowNanos / 1_000_000 + waitMillis + 4_000);
+          return after(waitMillis + 4_000, function);
+        });
 
     assertThat(workload("register", check)).isTrue();
     assertThat(waitsMillis.subList(3, waitsMillis.size())).containsOnly(0L);
@@ -131,11 +130,10 @@ final class ServingCheckTest {
   @ValueSource(strings = {"n1", "n2", "n3"})
   void theErrorOfALeaderIsQuotedInsteadOfTheRefusalsOfItsFollowers(String leader) {
     ServingCheck check =
-        check(
-            (node, function) ->
-                node.equals(leader)
-                    ? not(Database.ReplyStatus.FAILED, "no such path")
-                    : Reply.declined("not the leader"));
+        check((node, function) ->
+            node.equals(leader)
+                ? not(Database.ReplyStatus.FAILED, "no such path")
+                : Reply.declined("not the leader"));
     assertThatThrownBy(() -> workload("register", check))
         .isInstanceOf(LabException.class)
         .hasMessageContaining(leader + " to write is: no such path; are the requests");
@@ -154,17 +152,16 @@ final class ServingCheckTest {
   void aQueueIsAskedForItsOwnOperations() throws Exception {
     Deque<String> queue = new ArrayDeque<>();
     ServingCheck check =
-        check(
-            (node, function) -> {
-              if (function.equals("enqueue")) {
-                queue.add("1");
-              }
-              return switch (function) {
-                case "enqueue" -> ok(null);
-                case "dequeue" -> ok(queue.poll());
-                default -> not(Database.ReplyStatus.UNSUPPORTED, "");
-              };
-            });
+        check((node, function) -> {
+          if (function.equals("enqueue")) {
+            queue.add("1");
+          }
+          return switch (function) {
+            case "enqueue" -> ok(null);
+            case "dequeue" -> ok(queue.poll());
+            default -> not(Database.ReplyStatus.UNSUPPORTED, "");
+          };
+        });
     assertThat(workload("queue", check)).isTrue();
     // Each dequeue takes an element of its own.
     assertThat(asked).containsExactly("n1 enqueue", "n1 enqueue", "n1 dequeue");
@@ -173,25 +170,23 @@ final class ServingCheckTest {
 
   private static boolean workload(String name, ServingCheck check) {
     return Workloads.named(name, 4)
-        .adaptTo(
-            operation -> {
-              try {
-                return check.has(operation);
-              } catch (InterruptedException e) {
-                throw new IllegalStateException(e);
-              }
-            });
+        .adaptTo(operation -> {
+          try {
+            return check.has(operation);
+          } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+          }
+        });
   }
 
   /** Many nodes listen before they can serve, and some never accept writes. */
   @Test
   void oneNodeThatAcceptsWritesIsEnough() throws Exception {
     ServingCheck check =
-        check(
-            (node, function) ->
-                nowNanos < 20_000_000_000L || function.equals("write") && !node.equals("n3")
-                    ? not(Database.ReplyStatus.FAILED, "no leader")
-                    : ok(function.equals("read") ? "1" : null));
+        check((node, function) ->
+            nowNanos < 20_000_000_000L || function.equals("write") && !node.equals("n3")
+                ? not(Database.ReplyStatus.FAILED, "no leader")
+                : ok(function.equals("read") ? "1" : null));
     assertThat(workload("register", check)).isTrue();
     assertThat(asked).contains("n3 write");
     assertThat(events).containsExactly("waiting: the answer of n2 to write is: no leader");
@@ -201,11 +196,10 @@ final class ServingCheckTest {
   @Test
   void anOperationThatAlwaysFailsEndsNoTest() {
     ServingCheck check =
-        check(
-            (node, function) ->
-                function.equals("cas")
-                    ? not(Database.ReplyStatus.FAILED, "not today")
-                    : ok(function.equals("read") ? "1" : null));
+        check((node, function) ->
+            function.equals("cas")
+                ? not(Database.ReplyStatus.FAILED, "not today")
+                : ok(function.equals("read") ? "1" : null));
     assertThat(workload("register", check)).isTrue();
     assertThat(events)
         .last()
@@ -217,11 +211,10 @@ final class ServingCheckTest {
   void aRedisStoreWithoutScriptsIsTestedWithoutCas() throws InterruptedException {
     remedies = ClientFactory.ofRedis()::remedy;
     ServingCheck check =
-        check(
-            (node, function) ->
-                function.equals("cas")
-                    ? not(Database.ReplyStatus.FAILED, "ERR Lua is disabled")
-                    : ok(function.equals("read") ? "1" : null));
+        check((node, function) ->
+            function.equals("cas")
+                ? not(Database.ReplyStatus.FAILED, "ERR Lua is disabled")
+                : ok(function.equals("read") ? "1" : null));
     List<String> usable = new ArrayList<>();
     for (TrialOperation operation : Workloads.named("register", 1).trials().subList(0, 3)) {
       usable.add(check.has(operation) ? operation.function() : "no " + operation.function());

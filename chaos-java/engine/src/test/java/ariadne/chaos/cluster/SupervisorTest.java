@@ -152,9 +152,8 @@ final class SupervisorTest {
   void aSlowNodeGetsItsWholeTimeBeforeItIsRestarted() throws Exception {
     assertThat(
             failing(
-                recover(
-                    (node, operation) ->
-                        node.equals("n3") && clock.getAsLong() < 55 * SECOND ? "later" : null)))
+                recover((node, operation) ->
+                    node.equals("n3") && clock.getAsLong() < 55 * SECOND ? "later" : null)))
         .isEmpty();
     assertThat(clock.getAsLong()).isBetween(55 * SECOND, 56 * SECOND);
     assertThat(started).isEmpty();
@@ -163,9 +162,8 @@ final class SupervisorTest {
   @Test
   void aNodeThatDoesLessThanBeforeIsRestartedOnce() throws Exception {
     ClusterHealth recovery =
-        recover(
-            (node, operation) ->
-                node.equals("n2") && operation.equals("write") ? "I am a read-only replica" : null);
+        recover((node, operation) ->
+            node.equals("n2") && operation.equals("write") ? "I am a read-only replica" : null);
     assertThat(started).containsExactly("n2");
     assertThat(failing(recovery)).containsExactly("n2 REJECTS");
     assertThat(clock.getAsLong()).isBetween(120 * SECOND, 123 * SECOND);
@@ -219,11 +217,8 @@ final class SupervisorTest {
   @Test
   void aNodeThatExitsAtItsFirstWriteAfterTheFaultsIsStarted() throws Exception {
     ClusterHealth recovery =
-        recover(
-            (node, operation) ->
-                node.equals("n1") && started.isEmpty() && dead.add(node)
-                    ? "connection reset"
-                    : null);
+        recover((node, operation) ->
+            node.equals("n1") && started.isEmpty() && dead.add(node) ? "connection reset" : null);
     assertThat(started).containsExactly("n1");
     assertThat(restarted()).isEmpty();
     assertThat(failing(recovery)).isEmpty();

@@ -150,11 +150,10 @@ final class TestIncidentsTest {
     for (int seed = 0; seed < 100; seed++) {
       Random random = new Random(seed);
       List<Op> ops = new ArrayList<>(linearizable(random).ops());
-      ops.replaceAll(
-          op ->
-              op.type() == OpType.OK && op.f().equals("read") && random.nextInt(9) == 0
-                  ? op.withKey(1L, (long) random.nextInt(20))
-                  : op);
+      ops.replaceAll(op ->
+          op.type() == OpType.OK && op.f().equals("read") && random.nextInt(9) == 0
+              ? op.withKey(1L, (long) random.nextInt(20))
+              : op);
       KeyHistory key = Calls.byKey(History.of(ops), SequentialModel.CAS_REGISTER).getFirst();
       for (HistoryAnomaly anomaly : new MissedWrites(key).find()) {
         Set<Object> readers =

@@ -19,11 +19,10 @@ class TopologyTest {
       List<String> nodes = IntStream.range(0, count).mapToObj(i -> "n" + i).toList();
       Map<String, List<String>> neighbours = Topology.of(topology, nodes);
       assertThat(neighbours.keySet()).containsExactlyElementsOf(nodes);
-      neighbours.forEach(
-          (node, others) -> {
-            assertThat(others).doesNotHaveDuplicates().doesNotContain(node);
-            others.forEach(other -> assertThat(neighbours.get(other)).contains(node));
-          });
+      neighbours.forEach((node, others) -> {
+        assertThat(others).doesNotHaveDuplicates().doesNotContain(node);
+        others.forEach(other -> assertThat(neighbours.get(other)).contains(node));
+      });
       Set<String> reached = new HashSet<>(Set.of("n0"));
       while (reached.addAll(reached.stream().flatMap(n -> neighbours.get(n).stream()).toList())) {
         // Until no more are found.

@@ -26,9 +26,8 @@ final class RequirementTest {
             case EVENT -> List.of("a", "ok", "log-truncation", "v2");
             case OK, FAILOVERS, FAULTS -> List.of("");
           };
-      names.forEach(
-          name ->
-              all.add(new Requirement(measure, name, random.nextLong(1L << random.nextInt(48)))));
+      names.forEach(name ->
+          all.add(new Requirement(measure, name, random.nextLong(1L << random.nextInt(48)))));
     }
     Collections.shuffle(all, random);
     return all.subList(0, random.nextInt(6));

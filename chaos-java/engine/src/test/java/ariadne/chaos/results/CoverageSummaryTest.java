@@ -20,15 +20,11 @@ final class CoverageSummaryTest {
   void nodesWithoutRequestsAreNamed() {
     List<Op> ops = new ArrayList<>();
     Map.of("n1", List.of(1, 3, 7), "n2", List.of(1, 7), "n3", List.of(3, 11), "n4", List.of(11))
-        .forEach(
-            (node, seconds) ->
-                seconds.forEach(
-                    second -> {
-                      Op read = Op.invoke(0, "read", 1L, null, second * SECOND);
-                      ops.addAll(
-                          List.of(
-                              read, read.fail("timeout", (second + 2) * SECOND).withNode(node)));
-                    }));
+        .forEach((node, seconds) ->
+            seconds.forEach(second -> {
+              Op read = Op.invoke(0, "read", 1L, null, second * SECOND);
+              ops.addAll(List.of(read, read.fail("timeout", (second + 2) * SECOND).withNode(node)));
+            }));
     InjectedFault cut =
         new InjectedFault(
             FaultKind.PARTITION, List.of("n1", "n2"), 2 * SECOND, 5 * SECOND, "", "", List.of());

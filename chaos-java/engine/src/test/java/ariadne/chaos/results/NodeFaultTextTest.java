@@ -27,10 +27,8 @@ final class NodeFaultTextTest {
   private static InjectedFault cut(String links, long from, long to) {
     List<FaultSpan> spans =
         Grudge.parse(List.of(links.split(" "))).cuts().stream()
-            .map(
-                it ->
-                    new FaultSpan(
-                        it.from(), Optional.of(it.to()), from * SECOND, to * SECOND, false))
+            .map(it ->
+                new FaultSpan(it.from(), Optional.of(it.to()), from * SECOND, to * SECOND, false))
             .toList();
     return fault(FaultKind.PARTITION, "n2", from, to).holding(TestFixture.NODES, spans);
   }

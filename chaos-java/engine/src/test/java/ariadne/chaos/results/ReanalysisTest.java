@@ -145,11 +145,10 @@ final class ReanalysisTest {
     Files.write(
         probes,
         Files.readAllLines(probes).stream()
-            .map(
-                line ->
-                    line.contains(":recovery") && line.contains(":asked \"n2\"")
-                        ? line.replace(":done", ":rejected")
-                        : line)
+            .map(line ->
+                line.contains(":recovery") && line.contains(":asked \"n2\"")
+                    ? line.replace(":done", ":rejected")
+                    : line)
             .toList());
 
     RunResult again = Reanalysis.of(test).result();

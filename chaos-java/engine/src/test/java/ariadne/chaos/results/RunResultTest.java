@@ -20,12 +20,12 @@ import org.junit.jupiter.api.io.TempDir;
 final class RunResultTest {
   private static final String RELEASE_0_3 =
       """
-    {:valid? false :summary "Invalid" :exercised {:words "Much." :served-share 0.5}
-     :nemesis [{:kind :kill} {:kind :pause :not-real "it was dead"}]
-     :findings [{:standing :allowed :title "received twice" :group "wrong answers, allowed"}
-                {:standing :suspected :group "outside-kill, suspected"}
-                {:standing :allowed :group "disk full, allowed"}]}
-    """;
+      {:valid? false :summary "Invalid" :exercised {:words "Much." :served-share 0.5}
+       :nemesis [{:kind :kill} {:kind :pause :not-real "it was dead"}]
+       :findings [{:standing :allowed :title "received twice" :group "wrong answers, allowed"}
+                  {:standing :suspected :group "outside-kill, suspected"}
+                  {:standing :allowed :group "disk full, allowed"}]}
+      """;
 
   @TempDir private Path directory;
 

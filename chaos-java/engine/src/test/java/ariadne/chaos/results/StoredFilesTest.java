@@ -177,11 +177,10 @@ final class StoredFilesTest {
     assertThat(texts).contains("write of 2", "read of 2");
     assertThat(drawn.arrows())
         .singleElement()
-        .satisfies(
-            arrow -> {
-              assertThat(texts.get(arrow.from())).isEqualTo(from);
-              assertThat(texts.get(arrow.to())).isEqualTo("read of 1");
-            });
+        .satisfies(arrow -> {
+          assertThat(texts.get(arrow.from())).isEqualTo(from);
+          assertThat(texts.get(arrow.to())).isEqualTo("read of 1");
+        });
   }
 
   @Test
@@ -331,11 +330,10 @@ final class StoredFilesTest {
   void aStoreThatCannotBeWrittenIsBadInput() throws Exception {
     Path file = Files.writeString(store.resolve("file"), "mine");
     TestSpec plan = TestFixture.plan("register", 3, 5, 100, 2, List.of(), file, Contract.NONE);
-    assertThatThrownBy(
-            () ->
-                new WholeTest(
-                        plan, new VerdictPrinter(TestOutput.plain(System.out), false), stored -> {})
-                    .run(LocalLabChoice.of("proxy").factory(null, DataDisks.ORDINARY), null))
+    assertThatThrownBy(() ->
+            new WholeTest(
+                    plan, new VerdictPrinter(TestOutput.plain(System.out), false), stored -> {})
+                .run(LocalLabChoice.of("proxy").factory(null, DataDisks.ORDINARY), null))
         .isInstanceOf(BadInput.class)
         .hasMessage(
             "the store can't be written: "

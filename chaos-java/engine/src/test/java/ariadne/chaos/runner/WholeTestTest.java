@@ -80,13 +80,11 @@ final class WholeTestTest {
     TestOutput output =
         TestOutput.plain(
             new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8));
-    assertThatThrownBy(
-            () ->
-                new WholeTest(plan, new VerdictPrinter(output, false), stored -> {})
-                    .run(
-                        new LabFactory(
-                            "recording", "a test", (nodes, id, directory, blocks) -> lab),
-                        (opened, asked, events) -> new EmptyCluster()))
+    assertThatThrownBy(() ->
+            new WholeTest(plan, new VerdictPrinter(output, false), stored -> {})
+                .run(
+                    new LabFactory("recording", "a test", (nodes, id, directory, blocks) -> lab),
+                    (opened, asked, events) -> new EmptyCluster()))
         .isInstanceOf(LabException.class)
         .hasMessage("no network left");
     assertThat(store.resolve("latest/results.json"))

@@ -30,13 +30,12 @@ final class ClockPatch {
     byte[] beginning = MovedCode.beginning(vdso.bytes(), old, room + place);
     // Without it the new code makes a system call, which is right and slower.
     System.arraycopy(beginning, 0, code, place, beginning.length);
-    FUNCTIONS.forEach(
-        (name, entry) -> {
-          Integer from = vdso.functions().get(name);
-          if (from != null) {
-            jumps.put(from, LibraryPatch.jump(from, room + CODE.place(entry)));
-          }
-        });
+    FUNCTIONS.forEach((name, entry) -> {
+      Integer from = vdso.functions().get(name);
+      if (from != null) {
+        jumps.put(from, LibraryPatch.jump(from, room + CODE.place(entry)));
+      }
+    });
   }
 
   /** For a process that has the vDSO at this address. */

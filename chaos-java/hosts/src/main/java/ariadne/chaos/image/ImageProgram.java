@@ -265,11 +265,10 @@ public final class ImageProgram implements NodeProgram {
   private static String replaced(String text, Map<String, String> known) {
     return VARIABLE
         .matcher(text)
-        .replaceAll(
-            found -> {
-              String name = found.group(1) == null ? found.group(2) : found.group(1);
-              return Matcher.quoteReplacement(known.getOrDefault(name, found.group()));
-            });
+        .replaceAll(found -> {
+          String name = found.group(1) == null ? found.group(2) : found.group(1);
+          return Matcher.quoteReplacement(known.getOrDefault(name, found.group()));
+        });
   }
 
   @Override

@@ -65,10 +65,9 @@ record ImageReader(String name, ImageFiles files, String machine) {
   private ContainerImage fromSaved(List<?> saved, String tag) throws IOException {
     List<?> wanted =
         saved.stream()
-            .filter(
-                image ->
-                    tag.isEmpty()
-                        || texts(at(image, "RepoTags")).stream().anyMatch(t -> hasTag(t, tag)))
+            .filter(image ->
+                tag.isEmpty()
+                    || texts(at(image, "RepoTags")).stream().anyMatch(t -> hasTag(t, tag)))
             .toList();
     requireOne(wanted.size());
     return image(

@@ -50,9 +50,8 @@ record ProxyVariables(Map<String, String> environment) {
     String port = ":" + (address.getPort() < 0 ? 443 : address.getPort());
     return Arrays.stream(variable("NO_PROXY").toLowerCase(Locale.ROOT).split("[,\\s]+"))
         .map(name -> name.endsWith(port) ? name.substring(0, name.length() - port.length()) : name)
-        .anyMatch(
-            name ->
-                name.equals("*") || ("." + host).endsWith("." + name.replaceFirst("^\\*?\\.", "")));
+        .anyMatch(name ->
+            name.equals("*") || ("." + host).endsWith("." + name.replaceFirst("^\\*?\\.", "")));
   }
 
   HttpURLConnection open(URI address) throws IOException {

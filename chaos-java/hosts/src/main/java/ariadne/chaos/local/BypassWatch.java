@@ -140,13 +140,12 @@ final class BypassWatch implements AutoCloseable {
 
   private static Map<String, Set<Long>> sockets(Map<String, Set<Long>> pids) {
     Map<String, Set<Long>> sockets = new TreeMap<>();
-    pids.forEach(
-        (node, own) ->
-            sockets.put(
-                node,
-                own.stream()
-                    .flatMap(pid -> ProcessTable.sockets(pid).stream())
-                    .collect(Collectors.toCollection(HashSet::new))));
+    pids.forEach((node, own) ->
+        sockets.put(
+            node,
+            own.stream()
+                .flatMap(pid -> ProcessTable.sockets(pid).stream())
+                .collect(Collectors.toCollection(HashSet::new))));
     return sockets;
   }
 
@@ -162,9 +161,8 @@ final class BypassWatch implements AutoCloseable {
         // A closed connection has no owner, so it shows only that the port was used.
         if (port != nodes.get(to).address().getPort()
             && table.connections().stream()
-                .anyMatch(
-                    it ->
-                        it.socket() == 0 && (it.localPort() == port || it.remotePort() == port))) {
+                .anyMatch(it ->
+                    it.socket() == 0 && (it.localPort() == port || it.remotePort() == port))) {
           sidePorts.add(new PeerTraffic.SidePort(to, "TCP", port));
         }
       }
@@ -174,11 +172,10 @@ final class BypassWatch implements AutoCloseable {
 
   private void readUdp(Map<String, Set<Long>> sockets) {
     TcpTable table = TcpTable.inAnyState(PID, "udp");
-    sockets.forEach(
-        (node, own) ->
-            table
-                .listeningPorts(own)
-                .forEach(port -> sidePorts.add(new PeerTraffic.SidePort(node, "UDP", port))));
+    sockets.forEach((node, own) ->
+        table
+            .listeningPorts(own)
+            .forEach(port -> sidePorts.add(new PeerTraffic.SidePort(node, "UDP", port))));
   }
 
   @Override

@@ -34,14 +34,12 @@ public record LocalLabChoice(String lab, String reason) {
     return switch (wanted) {
       case "auto" ->
           NetworkNamespaces.unavailableReason()
-              .map(
-                  reason ->
-                      new LocalLabChoice("proxy", "no network namespaces here (" + reason + ")"))
-              .orElseGet(
-                  () ->
-                      new LocalLabChoice(
-                          "namespaces",
-                          "network namespaces work here, so the kernel itself loses packets"));
+              .map(reason ->
+                  new LocalLabChoice("proxy", "no network namespaces here (" + reason + ")"))
+              .orElseGet(() ->
+                  new LocalLabChoice(
+                      "namespaces",
+                      "network namespaces work here, so the kernel itself loses packets"));
       case "namespaces" -> {
         Optional<String> reason = NetworkNamespaces.unavailableReason();
         BadInput.require(

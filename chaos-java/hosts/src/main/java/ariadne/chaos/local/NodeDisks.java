@@ -145,11 +145,10 @@ final class NodeDisks implements AutoCloseable {
   }
 
   private void send(IOConsumer<DiskControl> command) {
-    ask(
-        control -> {
-          command.accept(control);
-          return true;
-        });
+    ask(control -> {
+      command.accept(control);
+      return true;
+    });
   }
 
   private <T> T ask(IOFunction<DiskControl, T> question) {
@@ -230,11 +229,10 @@ final class NodeDisks implements AutoCloseable {
             case SOME -> CutKind.SOME;
             case TORN -> CutKind.TORN;
           };
-      send(
-          control -> {
-            control.cut(node, kind, killed);
-            cutDisks.keep(node, control);
-          });
+      send(control -> {
+        control.cut(node, kind, killed);
+        cutDisks.keep(node, control);
+      });
     }
 
     /** From the write on, the disk answers nothing until this is done. */
@@ -279,16 +277,15 @@ final class NodeDisks implements AutoCloseable {
 
   void set(String node, DiskTrouble trouble, long amount) {
     int count = Math.clamp(amount, 0, Integer.MAX_VALUE);
-    send(
-        control -> {
-          switch (trouble) {
-            case READ_ERROR -> control.failing(node, DiskCall.READ, count);
-            case WRITE_ERROR -> control.failing(node, DiskCall.WRITE, count);
-            case FORCE_ERROR -> control.failing(node, DiskCall.FORCE, count);
-            case FULL -> control.space(node, amount);
-            case SLOW -> control.slow(node, count);
-          }
-        });
+    send(control -> {
+      switch (trouble) {
+        case READ_ERROR -> control.failing(node, DiskCall.READ, count);
+        case WRITE_ERROR -> control.failing(node, DiskCall.WRITE, count);
+        case FORCE_ERROR -> control.failing(node, DiskCall.FORCE, count);
+        case FULL -> control.space(node, amount);
+        case SLOW -> control.slow(node, count);
+      }
+    });
   }
 
   /** Whether the node has disks that can fail, and has written nothing there after this time. */

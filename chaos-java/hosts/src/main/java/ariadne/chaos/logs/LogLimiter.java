@@ -22,11 +22,10 @@ final class LogLimiter {
   }
 
   private List<BoundedLog> logs() {
-    outputs.forEach(
-        (output, crash) ->
-            LogSection.whole(output)
-                .files()
-                .forEach(file -> logs.computeIfAbsent(file, it -> new BoundedLog(it, crash))));
+    outputs.forEach((output, crash) ->
+        LogSection.whole(output)
+            .files()
+            .forEach(file -> logs.computeIfAbsent(file, it -> new BoundedLog(it, crash))));
     return List.copyOf(logs.values());
   }
 

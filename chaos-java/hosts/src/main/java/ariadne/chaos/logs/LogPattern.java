@@ -28,19 +28,18 @@ final class LogPattern {
     String expanded =
         VARIABLE
             .matcher(name)
-            .replaceAll(
-                found -> {
-                  String variable = found.group(1) == null ? found.group(4) : found.group(1);
-                  String value = variables.getOrDefault(variable, System.getenv(variable));
-                  BadInput.require(value != null, option + "unknown variable " + variable);
-                  if (found.group(2) != null) {
-                    String affix = Pattern.quote(found.group(3));
-                    value =
-                        value.replaceFirst(
-                            found.group(2).startsWith("#") ? "^" + affix : affix + "$", "");
-                  }
-                  return Matcher.quoteReplacement(value);
-                });
+            .replaceAll(found -> {
+              String variable = found.group(1) == null ? found.group(4) : found.group(1);
+              String value = variables.getOrDefault(variable, System.getenv(variable));
+              BadInput.require(value != null, option + "unknown variable " + variable);
+              if (found.group(2) != null) {
+                String affix = Pattern.quote(found.group(3));
+                value =
+                    value.replaceFirst(
+                        found.group(2).startsWith("#") ? "^" + affix : affix + "$", "");
+              }
+              return Matcher.quoteReplacement(value);
+            });
     BadInput.require(!expanded.endsWith("/"), option + "name a file, or use *");
     BadInput.require(!expanded.matches(".*\\*.*/.*"), option + "only the last part may contain *");
     return expanded;

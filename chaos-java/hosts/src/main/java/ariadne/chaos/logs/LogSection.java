@@ -42,14 +42,13 @@ public record LogSection(Path output, Map<Path, Long> offsets) {
   /** All lines, file by file, read as they are consumed. */
   public Stream<String> lines() {
     return files().stream()
-        .flatMap(
-            file -> {
-              try {
-                return new NodeLog(file).lines(offset(file));
-              } catch (IOException e) {
-                throw new UncheckedIOException(e);
-              }
-            });
+        .flatMap(file -> {
+          try {
+            return new NodeLog(file).lines(offset(file));
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
   }
 
   /** The first line that contains a match, with or without its colour codes. */

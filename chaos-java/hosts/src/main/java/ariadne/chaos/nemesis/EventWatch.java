@@ -86,11 +86,10 @@ final class EventWatch implements FaultGenerator {
     for (Iterator<ArmedFault> each = armed.iterator(); each.hasNext(); ) {
       ArmedFault waiting = each.next();
       Optional<String> node = waiting.node();
-      node.ifPresent(
-          it -> {
-            caused.add(waiting.fault.causedBy(it, nowMillis));
-            missed.remove(waiting.fault.line());
-          });
+      node.ifPresent(it -> {
+        caused.add(waiting.fault.causedBy(it, nowMillis));
+        missed.remove(waiting.fault.line());
+      });
       if (node.isPresent() || waiting.fault.endMillis() <= nowMillis) {
         each.remove();
       }

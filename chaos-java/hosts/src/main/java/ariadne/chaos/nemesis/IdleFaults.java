@@ -35,11 +35,10 @@ final class IdleFaults {
     return switch (fault) {
       case KillFault kill ->
           kill.nodes().stream()
-                  .anyMatch(
-                      node ->
-                          lab.isRunning(node)
-                              || hits(shorter, FaultKind.KILL, node)
-                                  && !hits(longer, FaultKind.KILL, node))
+                  .anyMatch(node ->
+                      lab.isRunning(node)
+                          || hits(shorter, FaultKind.KILL, node)
+                              && !hits(longer, FaultKind.KILL, node))
               ? ""
               : "already dead";
       case LifecycleFault restart when restart.kind() == FaultKind.RESTART ->
@@ -51,11 +50,10 @@ final class IdleFaults {
               : "already dead or paused";
       case ProgramFault program ->
           program.nodes().stream()
-                  .anyMatch(
-                      node ->
-                          lab.listens(node)
-                              && !hits(longer, FaultKind.PAUSE, node)
-                              && !hits(shorter, FaultKind.PAUSE, node))
+                  .anyMatch(node ->
+                      lab.listens(node)
+                          && !hits(longer, FaultKind.PAUSE, node)
+                          && !hits(shorter, FaultKind.PAUSE, node))
               ? ""
               : "it needs an available node";
       case PartitionFault partition -> ofLinks(partition.grudge().cuts(), longer);
@@ -79,9 +77,8 @@ final class IdleFaults {
     if (intact.isEmpty()) {
       return "already cut";
     }
-    intact.removeIf(
-        link ->
-            hits(longer, FaultKind.KILL, link.from()) || hits(longer, FaultKind.KILL, link.to()));
+    intact.removeIf(link ->
+        hits(longer, FaultKind.KILL, link.from()) || hits(longer, FaultKind.KILL, link.to()));
     return intact.isEmpty() ? "its nodes are dead" : "";
   }
 }

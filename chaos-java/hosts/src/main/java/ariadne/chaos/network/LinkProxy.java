@@ -129,21 +129,19 @@ public final class LinkProxy implements AutoCloseable {
   }
 
   private void changeRule(String from, String to, UnaryOperator<LinkRule> change) {
-    onProxyThread(
-        () -> {
-          DirectedLink link = new DirectedLink(from, to);
-          rules.put(link, change.apply(ruleOf(link)));
-          connections.forEach(ProxiedConnection::transfer);
-          return null;
-        });
+    onProxyThread(() -> {
+      DirectedLink link = new DirectedLink(from, to);
+      rules.put(link, change.apply(ruleOf(link)));
+      connections.forEach(ProxiedConnection::transfer);
+      return null;
+    });
   }
 
   /** Whether a connection was open since this value of {@link System#nanoTime}. */
   boolean hadConnection(long sinceNanos) {
-    return onProxyThread(
-        () ->
-            !connections.isEmpty()
-                || lastCloseNanos.isPresent() && lastCloseNanos.getAsLong() - sinceNanos >= 0);
+    return onProxyThread(() ->
+        !connections.isEmpty()
+            || lastCloseNanos.isPresent() && lastCloseNanos.getAsLong() - sinceNanos >= 0);
   }
 
   TrafficGate gate() {

@@ -34,11 +34,9 @@ public record NamespaceSettings(Path root, boolean isRoot) {
   /** Who refuses namespaces to ordinary users, and the way out; empty if none of these does. */
   public String advice() {
     return REFUSALS.stream()
-        .filter(
-            refusal ->
-                !isRoot
-                    && refusal.value.equals(
-                        KernelFiles.read(root.resolve(refusal.setting)).strip()))
+        .filter(refusal ->
+            !isRoot
+                && refusal.value.equals(KernelFiles.read(root.resolve(refusal.setting)).strip()))
         .findFirst()
         .map(NamespaceRefusal::advice)
         .orElse("");

@@ -195,14 +195,13 @@ public final class NetworkNamespaces {
     Thread.ofPlatform()
         .daemon()
         .name("end with the parent")
-        .start(
-            () -> {
-              // A dead parent looks alive until its own parent asks for its exit code. But this
-              // process gets another parent at once.
-              while (ProcessHandle.current().parent().equals(parent)) {
-                LockSupport.parkNanos(PARENT_POLL_NANOS);
-              }
-              System.exit(255);
-            });
+        .start(() -> {
+          // A dead parent looks alive until its own parent asks for its exit code. But this
+          // process gets another parent at once.
+          while (ProcessHandle.current().parent().equals(parent)) {
+            LockSupport.parkNanos(PARENT_POLL_NANOS);
+          }
+          System.exit(255);
+        });
   }
 }

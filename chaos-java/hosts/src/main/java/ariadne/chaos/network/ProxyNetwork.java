@@ -71,11 +71,10 @@ public final class ProxyNetwork implements LocalNetwork {
   @Override
   public Map<String, String> leadClients(LinkProxy clientProxy) {
     Map<String, String> addresses = new LinkedHashMap<>();
-    nodeNetworks.forEach(
-        (node, network) -> {
-          InetSocketAddress target = NodeNetwork.parse(network.listen());
-          addresses.put(node, HOST + ":" + clientProxy.open(CLIENTS, node, target));
-        });
+    nodeNetworks.forEach((node, network) -> {
+      InetSocketAddress target = NodeNetwork.parse(network.listen());
+      addresses.put(node, HOST + ":" + clientProxy.open(CLIENTS, node, target));
+    });
     return addresses;
   }
 

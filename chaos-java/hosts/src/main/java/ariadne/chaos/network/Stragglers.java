@@ -101,15 +101,14 @@ public final class Stragglers {
   public synchronized List<LateMessage> takeDelivered(long originNanos) {
     List<LateMessage> all =
         released.stream()
-            .map(
-                it ->
-                    new LateMessage(
-                        it.link,
-                        it.bytes,
-                        it.isDatagram,
-                        it.keptNanos - originNanos,
-                        it.releasedNanos.orElseThrow() - originNanos,
-                        it.isAccepted))
+            .map(it ->
+                new LateMessage(
+                    it.link,
+                    it.bytes,
+                    it.isDatagram,
+                    it.keptNanos - originNanos,
+                    it.releasedNanos.orElseThrow() - originNanos,
+                    it.isAccepted))
             .toList();
     released.clear();
     return all;

@@ -13,10 +13,9 @@ public record BoundSocket(boolean isUdp, InetAddress host, int port, long inode)
     return TcpTable.lines(pid, isUdp ? "udp" : "tcp")
         .map(line -> line.strip().split(" +", -1))
         .filter(words -> words.length > 9 && words[3].equals(isUdp ? "07" : "0A"))
-        .map(
-            words ->
-                new BoundSocket(
-                    isUdp, parseHost(words[1]), TcpTable.port(words[1]), Long.parseLong(words[9])))
+        .map(words ->
+            new BoundSocket(
+                isUdp, parseHost(words[1]), TcpTable.port(words[1]), Long.parseLong(words[9])))
         .toList();
   }
 

@@ -25,10 +25,8 @@ public record FreeMemory(long freeBytes, long totalBytes) {
     Path meminfo = root.resolve("proc/meminfo");
     FreeMemory least =
         number(meminfo, "MemTotal: +")
-            .map(
-                total ->
-                    new FreeMemory(
-                        number(meminfo, "MemAvailable: +").orElse(total) << 10, total << 10))
+            .map(total ->
+                new FreeMemory(number(meminfo, "MemAvailable: +").orElse(total) << 10, total << 10))
             .orElse(UNLIMITED);
     for (MatchResult group :
         MEMBERSHIP.matcher(KernelFiles.read(root.resolve("proc/self/cgroup"))).results().toList()) {

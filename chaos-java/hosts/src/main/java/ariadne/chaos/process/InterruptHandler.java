@@ -36,19 +36,18 @@ public final class InterruptHandler {
   /** The first SIGINT runs {@code action}. The second one closes all labs and exits. */
   public static void onFirst(Runnable action) {
     AtomicReference<Long> firstNanos = new AtomicReference<>();
-    onEach(
-        () -> {
-          if (firstNanos.compareAndSet(null, System.nanoTime())) {
-            wasInterrupted = true;
-            action.run();
-          } else if (!hasCaller && System.nanoTime() - firstNanos.get() > ECHO_NANOS) {
-            // What fails from now on fails because of the exit. Nobody needs to read it.
-            PrintStream discarded = new PrintStream(OutputStream.nullOutputStream());
-            System.setOut(discarded);
-            System.setErr(discarded);
-            System.exit(EXIT_CODE);
-          }
-        });
+    onEach(() -> {
+      if (firstNanos.compareAndSet(null, System.nanoTime())) {
+        wasInterrupted = true;
+        action.run();
+      } else if (!hasCaller && System.nanoTime() - firstNanos.get() > ECHO_NANOS) {
+        // What fails from now on fails because of the exit. Nobody needs to read it.
+        PrintStream discarded = new PrintStream(OutputStream.nullOutputStream());
+        System.setOut(discarded);
+        System.setErr(discarded);
+        System.exit(EXIT_CODE);
+      }
+    });
     if (wasInterrupted) { // The signal came between two rounds.
       action.run();
     }

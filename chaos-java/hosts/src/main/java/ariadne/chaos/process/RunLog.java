@@ -164,13 +164,12 @@ public final class RunLog {
     return run.exitCode()
         .filter(code -> run.end() != RunEnd.KILLED_BY_LAB && run.signal().isEmpty())
         .flatMap(code -> LogReason.ofCrash(lines, isNeighbour, code))
-        .map(
-            trace ->
-                new FatalTrace(
-                    shortened(trace.message()),
-                    trace.source(),
-                    trace.lines().stream().limit(TRACE_LINES).map(RunLog::shortened).toList(),
-                    Optional.of(trace.mayBeCaught())));
+        .map(trace ->
+            new FatalTrace(
+                shortened(trace.message()),
+                trace.source(),
+                trace.lines().stream().limit(TRACE_LINES).map(RunLog::shortened).toList(),
+                Optional.of(trace.mayBeCaught())));
   }
 
   private static List<String> lastLines(List<String> lines) {

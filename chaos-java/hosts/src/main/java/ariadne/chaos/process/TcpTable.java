@@ -72,9 +72,8 @@ public record TcpTable(List<TcpConnection> connections) {
         lines
             .map(line -> SPACES.split(line.strip()))
             .filter(words -> words.length > 9 && states.test(words[3]))
-            .map(
-                words ->
-                    new TcpConnection(port(words[1]), port(words[2]), Long.parseLong(words[9])))
+            .map(words ->
+                new TcpConnection(port(words[1]), port(words[2]), Long.parseLong(words[9])))
             .toList());
   }
 
@@ -115,11 +114,10 @@ public record TcpTable(List<TcpConnection> connections) {
 
   boolean isAccepted(int listenPort, int clientPort) {
     return connections.stream()
-        .anyMatch(
-            connection ->
-                connection.localPort() == listenPort
-                    && connection.remotePort() == clientPort
-                    && connection.socket() != 0);
+        .anyMatch(connection ->
+            connection.localPort() == listenPort
+                && connection.remotePort() == clientPort
+                && connection.socket() != 0);
   }
 
   /** Where these sockets listen. */
@@ -133,9 +131,8 @@ public record TcpTable(List<TcpConnection> connections) {
   /** Whether one of these sockets is connected to the port. */
   public boolean connects(Set<Long> sockets, int listenPort) {
     return connections.stream()
-        .anyMatch(
-            connection ->
-                connection.remotePort() == listenPort && sockets.contains(connection.socket()));
+        .anyMatch(connection ->
+            connection.remotePort() == listenPort && sockets.contains(connection.socket()));
   }
 
   /** Where any socket listens. */

@@ -67,12 +67,11 @@ record CopiedProgram(
         database
             .program()
             .port()
-            .orElseGet(
-                () ->
-                    IntStream.iterate(FIRST_FREE_PORT, next -> next + 1)
-                        .filter(next -> !usedPorts.containsKey(next))
-                        .findFirst()
-                        .orElseThrow());
+            .orElseGet(() ->
+                IntStream.iterate(FIRST_FREE_PORT, next -> next + 1)
+                    .filter(next -> !usedPorts.containsKey(next))
+                    .findFirst()
+                    .orElseThrow());
     if (usedPorts.containsKey(port)) {
       throw new BadInput(
           "port %s is in use on %s; stop what listens there, or give the database another port"

@@ -228,14 +228,14 @@ final class DeployedProgram implements RemoteProgram {
     StringBuilder text =
         new StringBuilder(
             """
-        [Unit]
-        StartLimitIntervalSec=0
-        [Service]
-        Restart=no
-        StandardOutput=append:%s
-        ExecStart=
-        ExecStart=%s
-        """
+            [Unit]
+            StartLimitIntervalSec=0
+            [Service]
+            Restart=no
+            StandardOutput=append:%s
+            ExecStart=
+            ExecStart=%s
+            """
                 .formatted(LOG, deployment.command().replace(Deployment.CONFIG, CONFIG)));
     variables.forEach((name, value) -> text.append("Environment=" + name + "=" + value + "\n"));
     return text.toString();
@@ -292,15 +292,15 @@ final class DeployedProgram implements RemoteProgram {
     return machine
         .run(
             """
-        [ -e %1$s ] || [ -e %2$s ] || exit 0
-        [ ! -e %2$s ] || for dev in $(ls /sys/class/net); do
-          if tc qdisc show dev $dev | grep -q 'netem 40: parent 1:4'; then
-            tc qdisc del dev $dev root
-          fi
-        done
-        systemctl kill --signal=CONT %3$s
-        %4$s && echo stopped\
-        """
+            [ -e %1$s ] || [ -e %2$s ] || exit 0
+            [ ! -e %2$s ] || for dev in $(ls /sys/class/net); do
+              if tc qdisc show dev $dev | grep -q 'netem 40: parent 1:4'; then
+                tc qdisc del dev $dev root
+              fi
+            done
+            systemctl kill --signal=CONT %3$s
+            %4$s && echo stopped\
+            """
                 .formatted(
                     DROP_IN,
                     JEPSEN_DROP_IN,

@@ -207,15 +207,14 @@ public record Inventory(Path file, List<InventoryHost> hosts) {
       String filled =
           TEMPLATE
               .matcher(value)
-              .replaceAll(
-                  match ->
-                      Matcher.quoteReplacement(
-                          switch (match.group(1)) {
-                            case "inventory_dir" -> file.toAbsolutePath().getParent().toString();
-                            case "inventory_file" -> file.toAbsolutePath().toString();
-                            case "inventory_hostname" -> name;
-                            default -> match.group();
-                          }));
+              .replaceAll(match ->
+                  Matcher.quoteReplacement(
+                      switch (match.group(1)) {
+                        case "inventory_dir" -> file.toAbsolutePath().getParent().toString();
+                        case "inventory_file" -> file.toAbsolutePath().toString();
+                        case "inventory_hostname" -> name;
+                        default -> match.group();
+                      }));
       if (filled.contains("{{") || filled.contains("{%")) {
         throw badVariable(
             variable,

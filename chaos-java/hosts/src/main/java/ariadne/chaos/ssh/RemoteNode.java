@@ -63,19 +63,18 @@ final class RemoteNode {
     Map<String, String> addresses = new TreeMap<>();
     program
         .hosts()
-        .forEach(
-            (node, host) -> {
-              String address =
-                  host.matches("[0-9.]+")
-                      ? host
-                      : machine.run(
-                          "getent ahostsv4 " + ShellQuotes.quote(host) + " | sed -n '1s/ .*//p'");
-              if (!address.matches("[0-9.]+")) {
-                throw new LabException(
-                    machine.host() + " knows no IPv4 address of " + host + ", the host of " + node);
-              }
-              addresses.put(node, address);
-            });
+        .forEach((node, host) -> {
+          String address =
+              host.matches("[0-9.]+")
+                  ? host
+                  : machine.run(
+                      "getent ahostsv4 " + ShellQuotes.quote(host) + " | sed -n '1s/ .*//p'");
+          if (!address.matches("[0-9.]+")) {
+            throw new LabException(
+                machine.host() + " knows no IPv4 address of " + host + ", the host of " + node);
+          }
+          addresses.put(node, address);
+        });
     return addresses;
   }
 

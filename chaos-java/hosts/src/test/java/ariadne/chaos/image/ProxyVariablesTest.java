@@ -44,20 +44,18 @@ class ProxyVariablesTest {
   void theProxyIsAskedForATunnel() throws Exception {
     try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       FutureTask<String> request =
-          new FutureTask<>(
-              () -> {
-                try (Socket client = proxy.accept()) {
-                  String line =
-                      new BufferedReader(
-                              new InputStreamReader(
-                                  client.getInputStream(), StandardCharsets.UTF_8))
-                          .readLine();
-                  client
-                      .getOutputStream()
-                      .write("HTTP/1.1 403 No\r\n\r\n".getBytes(StandardCharsets.UTF_8));
-                  return line;
-                }
-              });
+          new FutureTask<>(() -> {
+            try (Socket client = proxy.accept()) {
+              String line =
+                  new BufferedReader(
+                          new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8))
+                      .readLine();
+              client
+                  .getOutputStream()
+                  .write("HTTP/1.1 403 No\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+              return line;
+            }
+          });
       Thread.ofPlatform().daemon().start(request);
       ProxyVariables variables =
           new ProxyVariables(Map.of("https_proxy", "http://127.0.0.1:" + proxy.getLocalPort()));

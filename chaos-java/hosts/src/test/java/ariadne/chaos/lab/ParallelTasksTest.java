@@ -71,12 +71,11 @@ class ParallelTasksTest {
   }
 
   private static Throwable failureOf(RuntimeException... failures) {
-    return catchThrowable(
-        () ->
-            ParallelTasks.forEach(
-                List.of(failures),
-                failure -> {
-                  throw failure;
-                }));
+    return catchThrowable(() ->
+        ParallelTasks.forEach(
+            List.of(failures),
+            failure -> {
+              throw failure;
+            }));
   }
 }

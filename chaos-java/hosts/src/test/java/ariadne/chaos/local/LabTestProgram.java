@@ -161,11 +161,10 @@ public final class LabTestProgram {
         "all nodes hear each other",
         () ->
             lab.nodes().stream()
-                .allMatch(
-                    node ->
-                        lab.nodes().stream()
-                            .allMatch(
-                                from -> from.equals(node) || millisSinceHeard(node, from) < 300)));
+                .allMatch(node ->
+                    lab.nodes().stream()
+                        .allMatch(
+                            from -> from.equals(node) || millisSinceHeard(node, from) < 300)));
   }
 
   private void cutOneWay() {
@@ -290,12 +289,11 @@ public final class LabTestProgram {
   private void watchTraffic() {
     long before = received();
     AtomicReference<DirectedLink> seen = new AtomicReference<>();
-    lab.watchTraffic(
-        (link, bytes, isFromDialer) -> {
-          if (bytes == "data \n".length() + 500 && seen.compareAndSet(null, link)) {
-            lab.suspendTraffic();
-          }
-        });
+    lab.watchTraffic((link, bytes, isFromDialer) -> {
+      if (bytes == "data \n".length() + 500 && seen.compareAndSet(null, link)) {
+        lab.suspendTraffic();
+      }
+    });
     ask("n1", "send 500");
     await("all links are suspended", () -> millisSinceHeard("n3", "n2") > 600);
     assertThat(seen).hasValue(new DirectedLink("n1", "n2"));

@@ -138,9 +138,8 @@ public final class StandInNode {
       case "heard" ->
           new TreeMap<>(heardNanos)
               .entrySet().stream()
-                  .map(
-                      heard ->
-                          heard.getKey() + "=" + (System.nanoTime() - heard.getValue()) / 1_000_000)
+                  .map(heard ->
+                      heard.getKey() + "=" + (System.nanoTime() - heard.getValue()) / 1_000_000)
                   .collect(Collectors.joining(" "));
       case "clock" -> Files.readAllLines(clock).getFirst();
       case "pid" -> String.valueOf(ProcessHandle.current().pid());

@@ -142,10 +142,9 @@ final class BoundedLogTest {
 
     assertThat(LogSection.whole(file).files())
         .hasSize(2)
-        .allSatisfy(
-            log -> {
-              assertThat(Files.size(log)).isLessThan(26 << 20);
-              assertThat(Files.readAllLines(log)).contains("BUG 1");
-            });
+        .allSatisfy(log -> {
+          assertThat(Files.size(log)).isLessThan(26 << 20);
+          assertThat(Files.readAllLines(log)).contains("BUG 1");
+        });
   }
 }

@@ -60,11 +60,10 @@ final class AwaitedFaultTest {
           deeds.entrySet().stream()
               .filter(deed -> deed.getKey() <= millis())
               .toList()
-              .forEach(
-                  deed -> {
-                    deeds.remove(deed.getKey());
-                    deed.getValue().run();
-                  });
+              .forEach(deed -> {
+                deeds.remove(deed.getKey());
+                deed.getValue().run();
+              });
         }
 
         @Override

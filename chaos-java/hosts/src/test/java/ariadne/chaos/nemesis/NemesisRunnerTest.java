@@ -123,13 +123,12 @@ class NemesisRunnerTest {
         List.of("n4"));
     assertThat(started)
         .singleElement()
-        .satisfies(
-            event -> {
-              assertThat(event.startNanos()).isEqualTo(6_000_000_000L);
-              assertThat(event.endNanos()).isEmpty();
-              assertThat(event.mechanism()).isEqualTo("recorded pause");
-              assertThat(event.fault().description()).isEqualTo("n4");
-            });
+        .satisfies(event -> {
+          assertThat(event.startNanos()).isEqualTo(6_000_000_000L);
+          assertThat(event.endNanos()).isEmpty();
+          assertThat(event.mechanism()).isEqualTo("recorded pause");
+          assertThat(event.fault().description()).isEqualTo("n4");
+        });
     assertThat(ended.getFirst().endNanos()).hasValue(8_000_000_000L);
     assertThat(lab.calls).startsWith("pause n4", "resume n4");
   }
@@ -151,10 +150,8 @@ class NemesisRunnerTest {
           public void onFaultEnd(NemesisEvent event) {
             if (event.fault() instanceof KillFault) {
               lab.nodes()
-                  .forEach(
-                      node ->
-                          runsUnpaused.put(
-                              node, lab.isRunning(node) && !lab.paused.contains(node)));
+                  .forEach(node ->
+                      runsUnpaused.put(node, lab.isRunning(node) && !lab.paused.contains(node)));
             }
           }
         };
@@ -460,10 +457,9 @@ class NemesisRunnerTest {
             FaultTiming.STANDARD,
             NodeRoles.ofEqual(lab.nodes()),
             60_000);
-    assertThatThrownBy(
-            () ->
-                new NemesisRunner(
-                    lab, schedule, FaultLimits.none(5), List::of, listener, new FakeClock()))
+    assertThatThrownBy(() ->
+            new NemesisRunner(
+                lab, schedule, FaultLimits.none(5), List::of, listener, new FakeClock()))
         .isInstanceOf(BadInput.class)
         .hasMessage("the lab \"recording\" cannot do delay: no netem");
   }

@@ -88,10 +88,9 @@ final class NemesisTestProgram {
     runner.await();
     runner
         .failure()
-        .ifPresent(
-            failure -> {
-              throw new AssertionError("the test failed", failure);
-            });
+        .ifPresent(failure -> {
+          throw new AssertionError("the test failed", failure);
+        });
     lab.nodes().forEach(node -> lab.awaitReady(node, 60_000));
     LabTestProgram.awaitConnected(lab);
     System.out.println("unexpected exits: " + lab.exits());

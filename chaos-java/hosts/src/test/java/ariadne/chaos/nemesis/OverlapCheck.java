@@ -68,10 +68,9 @@ public final class OverlapCheck implements NemesisListener {
     runner.await();
     runner
         .failure()
-        .ifPresent(
-            failure -> {
-              throw new AssertionError(failure.getMessage() + "\nin the schedule\n" + schedule);
-            });
+        .ifPresent(failure -> {
+          throw new AssertionError(failure.getMessage() + "\nin the schedule\n" + schedule);
+        });
     check.compare("in the end");
   }
 

@@ -12,11 +12,10 @@ import org.junit.jupiter.api.Test;
 final class BridgePortsTest {
   private final List<String> calls = new ArrayList<>();
   private final BridgePorts bridge =
-      new BridgePorts(
-          command -> {
-            calls.add(command.getLast().contains("ss -K") ? "destroy" : "list");
-            return new SystemTool.ToolResult(0, "");
-          });
+      new BridgePorts(command -> {
+        calls.add(command.getLast().contains("ss -K") ? "destroy" : "list");
+        return new SystemTool.ToolResult(0, "");
+      });
 
   @Test
   void socketsAreDestroyedAfterTheStopAndBeforeTheKill() {

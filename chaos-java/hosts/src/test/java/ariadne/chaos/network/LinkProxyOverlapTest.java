@@ -71,25 +71,23 @@ class LinkProxyOverlapTest {
     @Override
     public void kill(String node) {
       super.kill(node);
-      pairs.forEach(
-          (link, pair) -> {
-            if (link.from().equals(node) || link.to().equals(node)) {
-              pair.disconnect();
-            }
-          });
+      pairs.forEach((link, pair) -> {
+        if (link.from().equals(node) || link.to().equals(node)) {
+          pair.disconnect();
+        }
+      });
     }
 
     @Override
     public void start(String node) {
       boolean wasDead = !isRunning(node);
       super.start(node);
-      pairs.forEach(
-          (link, pair) -> {
-            boolean isOfNode = link.from().equals(node) || link.to().equals(node);
-            if (wasDead && isOfNode && isRunning(link.from()) && isRunning(link.to())) {
-              pair.connect();
-            }
-          });
+      pairs.forEach((link, pair) -> {
+        boolean isOfNode = link.from().equals(node) || link.to().equals(node);
+        if (wasDead && isOfNode && isRunning(link.from()) && isRunning(link.to())) {
+          pair.connect();
+        }
+      });
     }
 
     /** What the proxy does to the link by its rule, and to the bytes of both connections there. */

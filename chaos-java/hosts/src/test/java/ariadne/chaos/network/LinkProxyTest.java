@@ -176,15 +176,14 @@ class LinkProxyTest {
         Socket n2 = listener.accept()) {
       Thread writer =
           Thread.ofPlatform()
-              .start(
-                  () -> {
-                    try {
-                      n1.getOutputStream().write(data);
-                      n1.shutdownOutput();
-                    } catch (IOException e) {
-                      throw new IllegalStateException(e);
-                    }
-                  });
+              .start(() -> {
+                try {
+                  n1.getOutputStream().write(data);
+                  n1.shutdownOutput();
+                } catch (IOException e) {
+                  throw new IllegalStateException(e);
+                }
+              });
       assertThat(n2.getInputStream().readAllBytes()).isEqualTo(data);
       writer.join();
     }

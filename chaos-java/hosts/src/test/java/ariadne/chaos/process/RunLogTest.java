@@ -26,16 +26,15 @@ final class RunLogTest {
   }
 
   private Process start(String script) {
-    return runs.start(
-        () -> {
-          try {
-            return new ProcessBuilder("sh", "-c", script, log.toString())
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                .start();
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
+    return runs.start(() -> {
+      try {
+        return new ProcessBuilder("sh", "-c", script, log.toString())
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+            .start();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    });
   }
 
   private Optional<FatalTrace> trace(Process process) throws Exception {

@@ -144,12 +144,11 @@ public final class ChaosLab {
     chosen.put("--store", store);
     written.forEach(word -> chosen.remove(word.split("=", 2)[0]));
     List<String> words = new ArrayList<>(command);
-    chosen.forEach(
-        (option, value) -> {
-          if (value != null) {
-            words.add(value.equals(true) ? option : option + "=" + value);
-          }
-        });
+    chosen.forEach((option, value) -> {
+      if (value != null) {
+        words.add(value.equals(true) ? option : option + "=" + value);
+      }
+    });
     words.addAll(written);
     return words;
   }

@@ -112,10 +112,9 @@ final class LabProcess {
   private static void copy(Process lab, AtomicReference<String> lastLine) {
     lab.inputReader(UTF_8)
         .lines()
-        .forEach(
-            line -> {
-              System.out.println(line);
-              lastLine.set(line);
-            });
+        .forEach(line -> {
+          System.out.println(line);
+          lastLine.set(line);
+        });
   }
 }

@@ -309,10 +309,9 @@ public final class CheckCommand implements Subcommand {
     System.out.println(":valid? " + Edn.print(ResultsFormatter.valid(verdict)));
     ResultText.of(verdict, analysis.report(), analysis.history(), checked, model == null)
         .lines()
-        .forEach(
-            line ->
-                System.out.println(
-                    line.equals(ResultText.MORE_MEMORY) ? HeapAdvice.here().forSearch() : line));
+        .forEach(line ->
+            System.out.println(
+                line.equals(ResultText.MORE_MEMORY) ? HeapAdvice.here().forSearch() : line));
     if (verdict instanceof Verdict.Invalid
         && level.name() == null
         && checked instanceof SequentialModel known

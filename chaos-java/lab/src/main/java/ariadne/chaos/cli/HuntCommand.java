@@ -269,17 +269,14 @@ public final class HuntCommand implements Subcommand {
           output.report(NoteKind.WARNING.note("ended early", "a signal stopped the hunt"));
           hunt.stop();
         };
-    InterruptHandler.onFirst(
-        () -> {
-          output.print("", "Ctrl-C: stopping all clusters; press it again to quit");
-          stop.run();
-        });
+    InterruptHandler.onFirst(() -> {
+      output.print("", "Ctrl-C: stopping all clusters; press it again to quit");
+      stop.run();
+    });
     InterruptHandler.onTermination(stop);
     HuntRecord record =
-        new UnfinishedRun(
-                reason ->
-                    report.abort(
-                        HuntSummary.writeUnfinished(hunt.record(), folder, reason, output)))
+        new UnfinishedRun(reason ->
+            report.abort(HuntSummary.writeUnfinished(hunt.record(), folder, reason, output)))
             .guard(() -> hunt.run(Math.round(hours * 3600)));
     output.clear();
     return HuntSummary.write(record, folder, recheckCommand(), output);
@@ -495,22 +492,21 @@ public final class HuntCommand implements Subcommand {
           cluster.role() == ClusterRole.FAILOVER_ENV ? failoverWithEnv : failover;
       TestSpec base = cluster.pace() == FaultPace.FAILOVER ? paced.orElseThrow() : plan;
       TestSpec test =
-          base.with(
-              it -> {
-                if (cluster.isFullSpeed()) {
-                  it.rate = FULL_RATE;
-                  it.timeLimitSeconds = Math.min(it.timeLimitSeconds, FULL_SPEED_SECONDS);
-                }
-                it.workload = cluster.workload();
-                it.nemeses = cluster.faults();
-                it.demands = TestDemands.NONE;
-                it.seed = cluster.seed();
-                it.pace = cluster.pace();
-                it.store = cluster.store();
-                it.rounds = plan.target() instanceof MaelstromTarget ? 1 : cluster.rounds();
-                it.startSeconds =
-                    Math.min(TestSpec.MAX_START_SECONDS, it.startSeconds * cluster.startFactor());
-              });
+          base.with(it -> {
+            if (cluster.isFullSpeed()) {
+              it.rate = FULL_RATE;
+              it.timeLimitSeconds = Math.min(it.timeLimitSeconds, FULL_SPEED_SECONDS);
+            }
+            it.workload = cluster.workload();
+            it.nemeses = cluster.faults();
+            it.demands = TestDemands.NONE;
+            it.seed = cluster.seed();
+            it.pace = cluster.pace();
+            it.store = cluster.store();
+            it.rounds = plan.target() instanceof MaelstromTarget ? 1 : cluster.rounds();
+            it.startSeconds =
+                Math.min(TestSpec.MAX_START_SECONDS, it.startSeconds * cluster.startFactor());
+          });
       return TestProcess.run(test.atHuntLevel()).directory();
     }
 

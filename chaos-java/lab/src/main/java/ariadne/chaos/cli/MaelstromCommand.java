@@ -313,14 +313,13 @@ public final class MaelstromCommand implements Subcommand {
         .filter(each -> levels.stream().allMatch(each::implies))
         .findFirst()
         .map(IsolationLevel::label)
-        .orElseThrow(
-            () ->
-                new BadInput(
-                    "--consistency-models "
-                        + level
-                        + ": a test checks one isolation level, and none of these implies the"
-                        + " others; test with one, then check each of the others: ./ariadne check"
-                        + " --level LEVEL store/latest"));
+        .orElseThrow(() ->
+            new BadInput(
+                "--consistency-models "
+                    + level
+                    + ": a test checks one isolation level, and none of these implies the"
+                    + " others; test with one, then check each of the others: ./ariadne check"
+                    + " --level LEVEL store/latest"));
   }
 
   private List<String> levelNames() {

@@ -68,11 +68,8 @@ final class RepeatedTest {
     report.begin(plan.testName(), output);
     CompletableFuture<Void> written = new CompletableFuture<>();
     JvmExit.addHook(
-        new Thread(
-            () ->
-                written
-                    .completeOnTimeout(null, TestProcess.STOP_SECONDS, TimeUnit.SECONDS)
-                    .join()));
+        new Thread(() ->
+            written.completeOnTimeout(null, TestProcess.STOP_SECONDS, TimeUnit.SECONDS).join()));
     long startNanos = System.nanoTime();
     long seed = plan.seed();
     try {

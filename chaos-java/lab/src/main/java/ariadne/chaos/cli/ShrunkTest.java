@@ -265,11 +265,10 @@ final class ShrunkTest {
       listener.ends(number, summary(schedule), failed);
       if (failed) {
         sentence = result.sentence();
-        best.updateAndGet(
-            old ->
-                old.isOriginal() || schedule.size() < old.schedule().size()
-                    ? new FailedTry(schedule, seconds, false)
-                    : old);
+        best.updateAndGet(old ->
+            old.isOriginal() || schedule.size() < old.schedule().size()
+                ? new FailedTry(schedule, seconds, false)
+                : old);
       }
       return failed;
     } catch (IOException e) {

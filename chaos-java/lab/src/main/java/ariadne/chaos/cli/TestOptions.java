@@ -551,10 +551,8 @@ public final class TestOptions {
     FaultTiming usual = tested.program().timing();
     return Optional.ofNullable(faultInterval)
         .map(text -> MillisRange.parse("--fault-interval", text))
-        .map(
-            it ->
-                new FaultTiming(
-                    it.min(), it.max(), usual.activeMinMillis(), usual.activeMaxMillis()));
+        .map(it ->
+            new FaultTiming(it.min(), it.max(), usual.activeMinMillis(), usual.activeMaxMillis()));
   }
 
   /** The settings that may follow a slow database. A seed or a schedule keeps its faults. */

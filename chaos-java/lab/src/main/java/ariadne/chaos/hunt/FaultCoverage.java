@@ -68,10 +68,8 @@ record FaultCoverage(
   List<String> leftOut() {
     return FaultKind.labels().stream()
         .filter(kind -> !isSingleNode || !FaultKind.of(kind).traits().needsOthers())
-        .filter(
-            kind ->
-                !kinds.contains(kind)
-                    && asked.stream().noneMatch(fault -> kind(fault).equals(kind)))
+        .filter(kind ->
+            !kinds.contains(kind) && asked.stream().noneMatch(fault -> kind(fault).equals(kind)))
         .toList();
   }
 

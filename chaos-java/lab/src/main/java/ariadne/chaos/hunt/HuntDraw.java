@@ -87,11 +87,10 @@ final class HuntDraw {
     return faults.stream()
         .filter(fault -> counts.containsKey(FaultCoverage.kind(fault)))
         .sorted(Comparator.comparing(fault -> counts.get(FaultCoverage.kind(fault))))
-        .map(
-            fault ->
-                chosen.contains(fault)
-                    ? chosen
-                    : Stream.concat(Stream.of(fault), chosen.stream().skip(1)).toList())
+        .map(fault ->
+            chosen.contains(fault)
+                ? chosen
+                : Stream.concat(Stream.of(fault), chosen.stream().skip(1)).toList())
         .filter(set -> known.stream().noneMatch(cause -> leadsTo(set, cause)))
         .findFirst()
         .orElse(chosen);

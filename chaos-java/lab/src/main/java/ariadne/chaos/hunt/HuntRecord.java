@@ -265,14 +265,12 @@ public final class HuntRecord {
     for (HuntFailure failure : failures) {
       known.stream()
           .filter(cause -> cause.explains(failure))
-          .filter(
-              cause ->
-                  shrunk(failure) == null || cause.canComeFrom(shrunk(failure).faults().kinds()))
+          .filter(cause ->
+              shrunk(failure) == null || cause.canComeFrom(shrunk(failure).faults().kinds()))
           .findFirst()
-          .orElseGet(
-              () ->
-                  causes.computeIfAbsent(
-                      failure.group(), name -> new HuntCause(failure, null, new ArrayList<>())))
+          .orElseGet(() ->
+              causes.computeIfAbsent(
+                  failure.group(), name -> new HuntCause(failure, null, new ArrayList<>())))
           .failures()
           .add(failure);
     }

@@ -64,10 +64,9 @@ public record RoundReplay(
     }
     return rounds.stream()
         .flatMap(round -> round.nested("faults").keys().stream())
-        .filter(
-            kind ->
-                2 * count(replayed, kind) < count(rounds, kind)
-                    || 2 * count(sinceFailure, kind) < count(List.of(rounds.getLast()), kind))
+        .filter(kind ->
+            2 * count(replayed, kind) < count(rounds, kind)
+                || 2 * count(sinceFailure, kind) < count(List.of(rounds.getLast()), kind))
         .findFirst()
         .map(kind -> "too few " + kind + " faults took effect");
   }

@@ -213,11 +213,10 @@ public record RegressionFile(
   public boolean isShownBy(RunResult result) {
     return result.failures().stream()
         .map(it -> withoutPaths(it.group()))
-        .anyMatch(
-            it ->
-                finding.isEmpty()
-                    || FindingGroup.canCause(finding, it)
-                    || FindingGroup.canCause(it, finding));
+        .anyMatch(it ->
+            finding.isEmpty()
+                || FindingGroup.canCause(finding, it)
+                || FindingGroup.canCause(it, finding));
   }
 
   /** Writes the file, with paths that are relative to it. */

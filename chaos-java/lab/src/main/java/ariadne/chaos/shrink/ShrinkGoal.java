@@ -71,13 +71,11 @@ public final class ShrinkGoal {
 
   private List<ScheduledFault> timedFaults(FaultSchedule all) {
     return wanted.flatMap(StoredFinding::incident).stream()
-        .flatMap(
-            span ->
-                all.faults().stream()
-                    .filter(
-                        it ->
-                            it.endMillis() >= span.startNanos() / 1_000_000
-                                && it.startMillis() <= span.endNanos() / 1_000_000))
+        .flatMap(span ->
+            all.faults().stream()
+                .filter(it ->
+                    it.endMillis() >= span.startNanos() / 1_000_000
+                        && it.startMillis() <= span.endNanos() / 1_000_000))
         .toList();
   }
 
@@ -91,12 +89,11 @@ public final class ShrinkGoal {
     }
     return wanted
         .flatMap(StoredFinding::incident)
-        .map(
-            span ->
-                StepExcerpt.of(
-                    all.steps(),
-                    span.startNanos() / 1_000_000,
-                    span.endNanos() / 1_000_000 - AFTERMATH_MILLIS))
+        .map(span ->
+            StepExcerpt.of(
+                all.steps(),
+                span.startNanos() / 1_000_000,
+                span.endNanos() / 1_000_000 - AFTERMATH_MILLIS))
         .filter(it -> !it.script().scenarios().isEmpty() || !timedFaults(all).isEmpty())
         .orElseGet(() -> StepExcerpt.of(all.steps(), 0, failedMillis()));
   }

@@ -170,9 +170,9 @@ final class CrashTestDatabaseTest extends CrashTestFixture {
     Files.writeString(
         state.resolveSibling("replay.edn"),
         """
-    {:format 2, :workload {:large-values false, :transactions false, :deletes true},
-     :ledger {:sent %d, :uncertain []}, :owners []}
-    """
+        {:format 2, :workload {:large-values false, :transactions false, :deletes true},
+         :ledger {:sent %d, :uncertain []}, :owners []}
+        """
             .formatted(writes));
     // A replay prints from a process of its own.
     List<String> words =

@@ -120,16 +120,14 @@ final class EveryNoteTest {
     assertThat(result.directory().resolve("index.html")).content().contains(TEXTS);
     Map<?, ?> json =
         (Map<?, ?>) JsonValues.read(Files.readString(result.directory().resolve(JsonResult.FILE)));
-    JSON_KEYS.forEach(
-        (kind, key) ->
-            assertThat(json.get(key).toString())
-                .contains("planted-" + kind)
-                .containsOnlyOnce("planted"));
-    assertInJunit(
-        report -> {
-          report.add(result);
-          return Main.DONE;
-        });
+    JSON_KEYS.forEach((kind, key) ->
+        assertThat(json.get(key).toString())
+            .contains("planted-" + kind)
+            .containsOnlyOnce("planted"));
+    assertInJunit(report -> {
+      report.add(result);
+      return Main.DONE;
+    });
   }
 
   private void assertInJunit(JunitReport.ReportedWork work) throws Exception {

@@ -151,11 +151,10 @@ final class ExplanationOracle {
             .filter(it -> it.kind() == NoteKind.NOT_TESTED)
             .flatMap(it -> Stream.of(it.text().split("[,:;] ")))
             .toList();
-    GAPS.forEach(
-        (kind, gap) ->
-            assertThat(gaps.contains(gap))
-                .as("wrong gap")
-                .isEqualTo(!result.coverage().faults().containsKey(kind)));
+    GAPS.forEach((kind, gap) ->
+        assertThat(gaps.contains(gap))
+            .as("wrong gap")
+            .isEqualTo(!result.coverage().faults().containsKey(kind)));
     assertThat(journal.between("starts", 0, Long.MAX_VALUE).isEmpty() && !gaps.contains("kills"))
         .as("unnamed gap")
         .isFalse();

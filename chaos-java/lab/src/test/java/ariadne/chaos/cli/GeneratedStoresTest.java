@@ -74,10 +74,8 @@ final class GeneratedStoresTest {
 
     assertThat(LongStream.range(0, 200).mapToObj(GeneratedStore::of).filter(fails))
         .isNotEmpty()
-        .allSatisfy(
-            it ->
-                assertThat(it.reduced(fails).toString())
-                    .endsWith("bug none, [ROUTE=refuse, NODES=5]"));
+        .allSatisfy(it ->
+            assertThat(it.reduced(fails).toString()).endsWith("bug none, [ROUTE=refuse, NODES=5]"));
   }
 
   @Tag("slow")
@@ -107,11 +105,9 @@ final class GeneratedStoresTest {
         unknown.size());
     wrong.stream()
         .limit(Integer.getInteger("stores.reduce", 1))
-        .forEach(
-            failed ->
-                System.out.println(
-                    "reduced: "
-                        + failed.store().reduced(it -> run(it).rule().equals(failed.rule()))));
+        .forEach(failed ->
+            System.out.println(
+                "reduced: " + failed.store().reduced(it -> run(it).rule().equals(failed.rule()))));
     assertThat(wrong).isEmpty();
     assertThat(unknown).hasSizeLessThanOrEqualTo(Math.ceilDiv(runs.size(), SEEDS_PER_UNKNOWN));
   }

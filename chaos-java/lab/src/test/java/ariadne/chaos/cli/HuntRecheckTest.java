@@ -388,16 +388,15 @@ final class HuntRecheckTest {
 
   private static void assertKeeps(Object actual, Object recorded) {
     ((Map<?, ?>) recorded)
-        .forEach(
-            (key, value) -> {
-              Object now = ((Map<?, ?>) actual).get(key);
-              switch (key.toString()) {
-                case "summary", "description", "directory" -> assertThat((String) now).isNotEmpty();
-                case "findings" ->
-                    assertKeeps(((List<?>) now).getFirst(), ((List<?>) value).getFirst());
-                default -> assertThat(now).as("%s", key).isEqualTo(value);
-              }
-            });
+        .forEach((key, value) -> {
+          Object now = ((Map<?, ?>) actual).get(key);
+          switch (key.toString()) {
+            case "summary", "description", "directory" -> assertThat((String) now).isNotEmpty();
+            case "findings" ->
+                assertKeeps(((List<?>) now).getFirst(), ((List<?>) value).getFirst());
+            default -> assertThat(now).as("%s", key).isEqualTo(value);
+          }
+        });
   }
 
   @Test

@@ -62,11 +62,11 @@ final class KnownBugsCommandTest {
     Files.writeString(
         folder.resolve("results.edn"),
         """
-    {:valid? false :summary "3 writes are  gone."
-     :findings [{:standing :proved :tags ["lost-writes"]}
-                {:standing :proved :tags ["fails-to-start" "power"]}
-                {:standing :allowed :tags ["exit-on-disk-error"]}]}
-    """);
+        {:valid? false :summary "3 writes are  gone."
+         :findings [{:standing :proved :tags ["lost-writes"]}
+                    {:standing :proved :tags ["fails-to-start" "power"]}
+                    {:standing :allowed :tags ["exit-on-disk-error"]}]}
+        """);
     assertThat(bug(line + " -x").objection(RunResult.read(folder)).replaceFirst(":.*", ""))
         .isEqualTo(objection);
   }

@@ -48,11 +48,10 @@ final class MarkdownSummaryTest {
   void aFailureIsAppendedWithItsIncidentItsGapsAndItsCommand() throws Exception {
     Files.writeString(directory.resolve("summary.md"), "An earlier command's text");
     report()
-        .run(
-            it -> {
-              it.show(stored(false));
-              return Main.NOT_DONE;
-            });
+        .run(it -> {
+          it.show(stored(false));
+          return Main.NOT_DONE;
+        });
 
     assertThat(directory.resolve("summary.md"))
         .content()
@@ -75,14 +74,12 @@ final class MarkdownSummaryTest {
 
   @Test
   void aPassBeforeAnErrorIsUnknown() {
-    assertThatThrownBy(
-            () ->
-                report()
-                    .run(
-                        it -> {
-                          it.show(stored(true));
-                          throw new LabException("no node starts");
-                        }))
+    assertThatThrownBy(() ->
+            report()
+                .run(it -> {
+                  it.show(stored(true));
+                  throw new LabException("no node starts");
+                }))
         .isInstanceOf(LabException.class);
 
     assertThat(directory.resolve("summary.md"))

@@ -82,12 +82,11 @@ final class PlantedSecretsTest {
   private String planted(String form) {
     return Pattern.compile("§")
         .matcher(form)
-        .replaceAll(
-            found -> {
-              secrets.add("Zq7" + Long.toString(random.nextLong(1L << 50, 1L << 51), 36));
-              beginnings.add(secrets.getLast().substring(0, 8).toLowerCase(Locale.ROOT));
-              return secrets.getLast();
-            });
+        .replaceAll(found -> {
+          secrets.add("Zq7" + Long.toString(random.nextLong(1L << 50, 1L << 51), 36));
+          beginnings.add(secrets.getLast().substring(0, 8).toLowerCase(Locale.ROOT));
+          return secrets.getLast();
+        });
   }
 
   private static String command(String mode) {

@@ -37,14 +37,13 @@ final class RepeatedTestTest {
     Path report = place.resolve("new/folder/report.xml");
     List<String> tests = new ArrayList<>();
     RepeatedTest repeated =
-        repeated(
-            (test, listener) -> {
-              tests.add(test.command());
-              if (tests.size() == 3) {
-                throw new LabException("no node starts");
-              }
-              return new TestProcess.TestResult(Main.DONE, "Linearizable.", 5, place);
-            });
+        repeated((test, listener) -> {
+          tests.add(test.command());
+          if (tests.size() == 3) {
+            throw new LabException("no node starts");
+          }
+          return new TestProcess.TestResult(Main.DONE, "Linearizable.", 5, place);
+        });
     assertThatThrownBy(() -> new JunitReport(report, "test").run(it -> repeated.run(10, it)))
         .isInstanceOf(LabException.class);
     assertThat(tests).hasSize(3).last().asString().contains("--seed 9");
@@ -74,10 +73,9 @@ final class RepeatedTestTest {
   void aReportThatCannotBeWrittenIsToldBeforeTheFirstTest() throws Exception {
     Path file = Files.createFile(place.resolve("file"));
     RepeatedTest repeated =
-        repeated(
-            (test, listener) -> {
-              throw new AssertionError("a test ran");
-            });
+        repeated((test, listener) -> {
+          throw new AssertionError("a test ran");
+        });
     for (Path report : List.of(place, file.resolve("report.xml"))) {
       assertThatThrownBy(() -> new JunitReport(report, "test").run(it -> repeated.run(0, it)))
           .isInstanceOf(BadInput.class)
@@ -90,12 +88,11 @@ final class RepeatedTestTest {
     Path report = place.resolve("report.xml");
     Path atKill = place.resolve("copy.xml");
     RepeatedTest repeated =
-        repeated(
-            (test, listener) -> {
-              Files.writeString(atKill, Files.readString(report));
-              return new TestProcess.TestResult(
-                  test.seed() < 9 ? Main.DONE : Main.NOT_DONE, "", 5, place);
-            });
+        repeated((test, listener) -> {
+          Files.writeString(atKill, Files.readString(report));
+          return new TestProcess.TestResult(
+              test.seed() < 9 ? Main.DONE : Main.NOT_DONE, "", 5, place);
+        });
     new JunitReport(report, "test").run(it -> repeated.run(10, it));
     assertThat(atKill).content().contains("tests=\"3\" failures=\"0\" errors=\"1\"", "seed 8");
     assertThat(suite(report).getAttribute("errors")).isEqualTo("0");

@@ -72,14 +72,13 @@ record StoreJournal(List<JournalEntry> entries) {
     return new StoreJournal(
         lines.stream()
             .map(line -> line.split(" "))
-            .map(
-                it ->
-                    new JournalEntry(
-                        Long.parseLong(it[0]) - offset,
-                        it[1],
-                        it[2],
-                        it[3],
-                        Long.parseLong(it[4]) - offset))
+            .map(it ->
+                new JournalEntry(
+                    Long.parseLong(it[0]) - offset,
+                    it[1],
+                    it[2],
+                    it[3],
+                    Long.parseLong(it[4]) - offset))
             .sorted(Comparator.comparingLong(JournalEntry::nanos))
             .toList());
   }
@@ -125,10 +124,9 @@ record StoreJournal(List<JournalEntry> entries) {
   /** The heartbeats that were both sent and received on these links within this time. */
   List<JournalEntry> crossing(Grudge links, long fromNanos, long toNanos) {
     return between("heard", fromNanos, toNanos).stream()
-        .filter(
-            it ->
-                it.sentNanos > fromNanos
-                    && links.cuts().contains(new DirectedLink(it.subject, it.node)))
+        .filter(it ->
+            it.sentNanos > fromNanos
+                && links.cuts().contains(new DirectedLink(it.subject, it.node)))
         .toList();
   }
 

@@ -79,10 +79,9 @@ final class StoreOracle {
             || !journal.all("crashes").isEmpty()
             || journal.all("wrong").size() >= MIN_WRONG_ANSWERS
             || store.nodes().stream()
-                .anyMatch(
-                    node ->
-                        journal.all("exposed").stream().filter(it -> it.node().equals(node)).count()
-                            >= EXPOSURES_PER_SECOND));
+                .anyMatch(node ->
+                    journal.all("exposed").stream().filter(it -> it.node().equals(node)).count()
+                        >= EXPOSURES_PER_SECOND));
   }
 
   /** On a busy machine, even a correct store may take so long to answer that it breaks --served. */
@@ -146,10 +145,9 @@ final class StoreOracle {
     } else if (mustFail() && store.bug().isOnlySuspected() && !hidesFailures()) {
       assertThat(results.maps("findings"))
           .as("unnamed bug")
-          .anyMatch(
-              it ->
-                  it.texts("tags").containsAll(store.bug().tags())
-                      && it.texts("nodes").contains(store.victim()));
+          .anyMatch(it ->
+              it.texts("tags").containsAll(store.bug().tags())
+                  && it.texts("nodes").contains(store.victim()));
     } else if (mustFail() && !store.mayBeUnknown() && !hadIdleClients()) {
       // On a busy machine, the lab may be unable to tell a stuck node from a slow one.
       // If most nodes reject updates, answers are so rare that a short outage may be chance.
@@ -383,10 +381,9 @@ final class StoreOracle {
   private long unstalledNanosAfter(long nanos) {
     long stalled =
         results.maps("lab-stalls").stream()
-            .mapToLong(
-                it ->
-                    Math.min(workedNanos, it.number("end-nanos"))
-                        - Math.max(nanos, it.number("start-nanos")))
+            .mapToLong(it ->
+                Math.min(workedNanos, it.number("end-nanos"))
+                    - Math.max(nanos, it.number("start-nanos")))
             .filter(it -> it > 0)
             .sum();
     return workedNanos - nanos - stalled;

@@ -164,13 +164,12 @@ final class WrongClocksTest {
     assertPasses(lab, START, SCHEDULE, 19);
     Map<String, List<Double>> errors = errors();
     assertThat(errors).containsKeys("python", "java");
-    errors.forEach(
-        (program, seconds) -> {
-          assertThat(seconds).as(program).anyMatch(error -> Math.abs(error + 1800) < 1);
-          assertThat(seconds).as(program).anyMatch(error -> error > 5 && error < 100);
-          List<Double> last = seconds.subList(Math.max(0, seconds.size() - 10), seconds.size());
-          assertThat(last).as(program).anyMatch(error -> Math.abs(error) < 1);
-        });
+    errors.forEach((program, seconds) -> {
+      assertThat(seconds).as(program).anyMatch(error -> Math.abs(error + 1800) < 1);
+      assertThat(seconds).as(program).anyMatch(error -> error > 5 && error < 100);
+      List<Double> last = seconds.subList(Math.max(0, seconds.size() - 10), seconds.size());
+      assertThat(last).as(program).anyMatch(error -> Math.abs(error) < 1);
+    });
     if (!missing.isEmpty()) {
       abort("the rest passed; not installed here: " + String.join(", ", missing));
     }

@@ -14,14 +14,13 @@ final class ClusterPlacesTest {
     Thread test =
         Thread.ofPlatform()
             .daemon()
-            .start(
-                () -> {
-                  try {
-                    places.begin();
-                  } catch (InterruptedException e) {
-                    // It is no longer needed.
-                  }
-                });
+            .start(() -> {
+              try {
+                places.begin();
+              } catch (InterruptedException e) {
+                // It is no longer needed.
+              }
+            });
     while (test.getState() != Thread.State.WAITING) {
       Thread.yield();
     }

@@ -26,20 +26,19 @@ final class ShrinkGoalTest {
   private static RunResult failed(String... groups) {
     List<StoredFinding> findings =
         Stream.of(groups)
-            .map(
-                it ->
-                    new StoredFinding(
-                        Standing.PROVED,
-                        true,
-                        List.of(),
-                        "",
-                        "",
-                        it,
-                        "",
-                        0,
-                        Optional.empty(),
-                        FindingStatus.NEW,
-                        "."))
+            .map(it ->
+                new StoredFinding(
+                    Standing.PROVED,
+                    true,
+                    List.of(),
+                    "",
+                    "",
+                    it,
+                    "",
+                    0,
+                    Optional.empty(),
+                    FindingStatus.NEW,
+                    "."))
             .toList();
     return new RunResult(
         "test",

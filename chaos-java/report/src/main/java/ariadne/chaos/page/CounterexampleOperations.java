@@ -99,19 +99,18 @@ public final class CounterexampleOperations {
   /** The operations, in the order of time, or in that of their cycle. */
   public List<CounterexampleDrawing.DrawnOperation> operations() {
     return calls.stream()
-        .map(
-            call ->
-                new CounterexampleDrawing.DrawnOperation(
-                    number(call.invocation().process()),
-                    call.completion() == null || call.completion().responder() == null
-                        ? ""
-                        : call.completion().responder(),
-                    text(call, calls),
-                    outcome(call),
-                    timed ? call.invokedNanos() : call.start() * UNTIMED_STEP_NANOS,
-                    returnNanos(call),
-                    call.equals(culprit),
-                    call.isLastRead()))
+        .map(call ->
+            new CounterexampleDrawing.DrawnOperation(
+                number(call.invocation().process()),
+                call.completion() == null || call.completion().responder() == null
+                    ? ""
+                    : call.completion().responder(),
+                text(call, calls),
+                outcome(call),
+                timed ? call.invokedNanos() : call.start() * UNTIMED_STEP_NANOS,
+                returnNanos(call),
+                call.equals(culprit),
+                call.isLastRead()))
         .toList();
   }
 
@@ -147,18 +146,16 @@ public final class CounterexampleOperations {
   public List<CounterexampleDrawing.Arrow> arrows() {
     if (!cycle.isEmpty()) {
       return cycle.stream()
-          .map(
-              dependency ->
-                  new CounterexampleDrawing.Arrow(
-                      calls.indexOf(dependency.from()),
-                      calls.indexOf(dependency.to()),
-                      dependency.reason()))
+          .map(dependency ->
+              new CounterexampleDrawing.Arrow(
+                  calls.indexOf(dependency.from()),
+                  calls.indexOf(dependency.to()),
+                  dependency.reason()))
           .toList();
     }
     return contradicted()
-        .map(
-            before ->
-                new CounterexampleDrawing.Arrow(calls.indexOf(before), calls.indexOf(culprit)))
+        .map(before ->
+            new CounterexampleDrawing.Arrow(calls.indexOf(before), calls.indexOf(culprit)))
         .stream()
         .toList();
   }
@@ -168,9 +165,8 @@ public final class CounterexampleOperations {
     return proof.stream()
         .filter(call -> culprit != null && call.end() < culprit.start())
         .max(
-            Comparator.comparing(
-                    (Call call) ->
-                        sentence.contains(" " + CallFormatter.span(call, culprit) + "before"))
+            Comparator.comparing((Call call) ->
+                    sentence.contains(" " + CallFormatter.span(call, culprit) + "before"))
                 .thenComparingInt(Call::end));
   }
 
@@ -194,11 +190,10 @@ public final class CounterexampleOperations {
             .map(Call::action)
             .filter(Action.Add.class::isInstance)
             .map(add -> ((Action.Add) add).element())
-            .map(
-                element ->
-                    (read.elements().contains(element) ? "with " : "without ")
-                        + CallFormatter.value(element)
-                        + (isRepeated(element, call) ? " twice" : ""))
+            .map(element ->
+                (read.elements().contains(element) ? "with " : "without ")
+                    + CallFormatter.value(element)
+                    + (isRepeated(element, call) ? " twice" : ""))
             .collect(Collectors.joining(", "));
   }
 

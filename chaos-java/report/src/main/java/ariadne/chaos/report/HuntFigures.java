@@ -31,22 +31,19 @@ public record HuntFigures(Map<String, String> numbers, Map<String, Long> faults)
 
   private static String numbers(Map<String, String> numbers) {
     StringBuilder tiles = new StringBuilder();
-    numbers.forEach(
-        (text, value) ->
-            tiles.append(
-                "<div><b>%s</b><span>%s</span></div>%n".formatted(html(value), html(text))));
+    numbers.forEach((text, value) ->
+        tiles.append("<div><b>%s</b><span>%s</span></div>%n".formatted(html(value), html(text))));
     return tiles.toString();
   }
 
   private static String faults(Map<String, Long> faults) {
     long most = faults.values().stream().mapToLong(Long::longValue).max().orElse(1);
     StringBuilder rows = new StringBuilder();
-    faults.forEach(
-        (kind, count) ->
-            rows.append(
-                "<tr><td>%s</td><td class=\"n\">%s</td><td><meter max=\"%d\" value=\"%d\"></meter>"
-                        .formatted(html(kind), ReportFormatter.count(count), most, count)
-                    + "</td></tr>\n"));
+    faults.forEach((kind, count) ->
+        rows.append(
+            "<tr><td>%s</td><td class=\"n\">%s</td><td><meter max=\"%d\" value=\"%d\"></meter>"
+                    .formatted(html(kind), ReportFormatter.count(count), most, count)
+                + "</td></tr>\n"));
     return rows.toString();
   }
 }

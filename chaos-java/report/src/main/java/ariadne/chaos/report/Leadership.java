@@ -36,14 +36,10 @@ public record Leadership(String node, long startNanos, long endNanos, String bal
     }
     firstSamples
         .values()
-        .forEach(
-            first ->
-                leaderships.add(
-                    new Leadership(
-                        first.node(),
-                        first.timeNanos(),
-                        lastNanos.get(first.node()),
-                        first.leads())));
+        .forEach(first ->
+            leaderships.add(
+                new Leadership(
+                    first.node(), first.timeNanos(), lastNanos.get(first.node()), first.leads())));
     return leaderships;
   }
 }

@@ -207,10 +207,8 @@ record OperationTimeline(
     long wrong = drawing.mainOperation().invokeNanos();
     long[] invoked =
         operations.stream()
-            .filter(
-                o ->
-                    overlaps(o, window)
-                        && (drawing.key().isEmpty() || drawing.key().equals(o.key())))
+            .filter(o ->
+                overlaps(o, window) && (drawing.key().isEmpty() || drawing.key().equals(o.key())))
             .mapToLong(OperationSpan::invokeNanos)
             .sorted()
             .toArray();

@@ -105,20 +105,18 @@ final class PageData {
       byNode.computeIfAbsent(sample.node(), n -> new ArrayList<>()).add(sample);
     }
     List<Map<String, Object>> trees = new ArrayList<>();
-    byNode.forEach(
-        (node, samples) -> {
-          List<Map<String, Object>> segments = new ArrayList<>();
-          for (List<NodeState> segment : ClockOffsets.segments(samples, CLOCK_BUDGET / 4)) {
-            List<NodeState> kept =
-                ClockOffsets.thin(
-                    segment, Math.max(4, CLOCK_BUDGET * segment.size() / samples.size()));
-            segments.add(
-                Map.of(
-                    "time", kept.stream().mapToLong(s -> s.timeNanos() / 1000).toArray(),
-                    "millis", kept.stream().mapToLong(NodeState::offsetMillis).toArray()));
-          }
-          trees.add(Map.of("node", node, "segments", segments));
-        });
+    byNode.forEach((node, samples) -> {
+      List<Map<String, Object>> segments = new ArrayList<>();
+      for (List<NodeState> segment : ClockOffsets.segments(samples, CLOCK_BUDGET / 4)) {
+        List<NodeState> kept =
+            ClockOffsets.thin(segment, Math.max(4, CLOCK_BUDGET * segment.size() / samples.size()));
+        segments.add(
+            Map.of(
+                "time", kept.stream().mapToLong(s -> s.timeNanos() / 1000).toArray(),
+                "millis", kept.stream().mapToLong(NodeState::offsetMillis).toArray()));
+      }
+      trees.add(Map.of("node", node, "segments", segments));
+    });
     return trees;
   }
 

@@ -45,11 +45,9 @@ final class PageHead {
 
   static String counterexample(ReportData page) {
     return page.counterexample()
-        .map(
-            drawing ->
-                VerdictHead.counterexample(
-                        drawing, page.verdict().sentence(), context(page, drawing))
-                    + drawing.messages().html())
+        .map(drawing ->
+            VerdictHead.counterexample(drawing, page.verdict().sentence(), context(page, drawing))
+                + drawing.messages().html())
         .orElse("");
   }
 
@@ -160,11 +158,10 @@ final class PageHead {
   private static String failed(ReportData page) {
     long mismatches =
         page.operations().stream()
-            .filter(
-                it ->
-                    it.outcome() == OperationOutcome.FAIL
-                        && it.f().equals("cas")
-                        && it.error().isEmpty())
+            .filter(it ->
+                it.outcome() == OperationOutcome.FAIL
+                    && it.f().equals("cas")
+                    && it.error().isEmpty())
             .count();
     return mismatches == 0
         ? "failed: did not take effect"

@@ -47,17 +47,15 @@ final class PageTables {
     Map<String, Set<String>> byKind = new LinkedHashMap<>();
     faults.stream()
         .filter(fault -> !fault.mechanism().isEmpty())
-        .forEach(
-            fault ->
-                byKind
-                    .computeIfAbsent(fault.kind(), k -> new LinkedHashSet<>())
-                    .add(fault.mechanism()));
+        .forEach(fault ->
+            byKind
+                .computeIfAbsent(fault.kind(), k -> new LinkedHashSet<>())
+                .add(fault.mechanism()));
     StringBuilder list = new StringBuilder();
-    byKind.forEach(
-        (kind, mechanisms) ->
-            list.append(
-                "<dt>%s</dt><dd>%s</dd>%n"
-                    .formatted(html(kind), html(String.join("; or ", mechanisms)))));
+    byKind.forEach((kind, mechanisms) ->
+        list.append(
+            "<dt>%s</dt><dd>%s</dd>%n"
+                .formatted(html(kind), html(String.join("; or ", mechanisms)))));
     return list.toString();
   }
 

@@ -30,11 +30,10 @@ public record RunReport(
   /** Writes {@link #PAGE} into the directory of the run. */
   public void write(Path directory) throws IOException {
     StringBuilder findings = new StringBuilder();
-    sections.forEach(
-        (heading, cards) -> {
-          findings.append("<h2>" + html(heading) + "</h2>\n");
-          cards.forEach(card -> findings.append(card.draw("", !card.isAllowed())));
-        });
+    sections.forEach((heading, cards) -> {
+      findings.append("<h2>" + html(heading) + "</h2>\n");
+      cards.forEach(card -> findings.append(card.draw("", !card.isAllowed())));
+    });
     Map<String, String> parts = new LinkedHashMap<>();
     parts.put("title", html(subject + ": " + verdict.headline()));
     parts.put("style", PageTemplate.resources(List.of("colours.css", "page.css", "run.css")));

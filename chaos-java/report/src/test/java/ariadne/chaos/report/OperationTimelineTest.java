@@ -58,10 +58,9 @@ final class OperationTimelineTest {
     for (OperationTimeline timeline : timelines) {
       long active =
           run.operations().stream()
-              .filter(
-                  o ->
-                      o.invokeNanos() <= timeline.endNanos()
-                          && o.returnNanos() >= timeline.startNanos())
+              .filter(o ->
+                  o.invokeNanos() <= timeline.endNanos()
+                      && o.returnNanos() >= timeline.startNanos())
               .count();
       assertThat(timeline.all()).isEqualTo((int) active);
       assertThat(timeline.operations()).hasSizeLessThanOrEqualTo(OperationTimeline.MAX_OPERATIONS);
@@ -75,11 +74,10 @@ final class OperationTimelineTest {
     assertThat(timelines(run))
         .filteredOn(m -> m.label().equals("P1 partition starts"))
         .singleElement()
-        .satisfies(
-            timeline -> {
-              assertThat(timeline.atNanos()).isEqualTo(first.startNanos());
-              assertThat(timeline.startNanos()).isLessThan(first.startNanos());
-            });
+        .satisfies(timeline -> {
+          assertThat(timeline.atNanos()).isEqualTo(first.startNanos());
+          assertThat(timeline.startNanos()).isLessThan(first.startNanos());
+        });
     assertThat(timelines(run).getFirst().atNanos())
         .as("the time of the wrong read")
         .isEqualTo(run.counterexample().orElseThrow().operations().getLast().invokeNanos());

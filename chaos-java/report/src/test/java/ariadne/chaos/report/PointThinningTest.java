@@ -54,11 +54,10 @@ final class PointThinningTest {
     for (int i = 0; i < operations.size(); i += 50) {
       OperationSpan o = operations.get(i);
       assertThat(kept)
-          .anyMatch(
-              k ->
-                  k.outcome() == o.outcome()
-                      && Math.abs(k.invokeNanos() - o.invokeNanos()) <= column
-                      && ratio(k.latencyNanos(), o.latencyNanos()) <= row);
+          .anyMatch(k ->
+              k.outcome() == o.outcome()
+                  && Math.abs(k.invokeNanos() - o.invokeNanos()) <= column
+                  && ratio(k.latencyNanos(), o.latencyNanos()) <= row);
     }
   }
 

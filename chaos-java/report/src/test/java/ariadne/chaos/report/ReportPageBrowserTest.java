@@ -323,15 +323,15 @@ final class ReportPageBrowserTest {
                     .replace(data + "read 5\"", data + "read of " + "5".repeat(60) + "\""),
                 OVERLAPS
                     + """
-                document.querySelector("main").style.width = "%dpx";
-                Counterexample.draw();
-                const boxes = labels();
-                const svg = document.querySelector("#counterexample svg").getBoundingClientRect();
-                document.body.dataset.labels = boxes.length;
-                document.body.dataset.covered = overlaps(boxes);
-                document.body.dataset.cut = boxes
-                  .filter(b => b.left < svg.left - 1 || b.right > svg.right + 1).length;
-                """
+                    document.querySelector("main").style.width = "%dpx";
+                    Counterexample.draw();
+                    const boxes = labels();
+                    const svg = document.querySelector("#counterexample svg").getBoundingClientRect();
+                    document.body.dataset.labels = boxes.length;
+                    document.body.dataset.covered = overlaps(boxes);
+                    document.body.dataset.cut = boxes
+                      .filter(b => b.left < svg.left - 1 || b.right > svg.right + 1).length;
+                    """
                         .formatted(width)));
     assertThat(body(dom))
         .contains("data-covered=\"0\"", "data-cut=\"0\"")

@@ -187,11 +187,10 @@ final class SampleReports {
   /** Adds the operations of the counterexample, and removes what its clients did at that time. */
   private void addOperationsOf(CounterexampleDrawing drawing) {
     for (CounterexampleDrawing.DrawnOperation operation : drawing.operations()) {
-      operations.removeIf(
-          o ->
-              o.process() % CLIENTS == operation.process() % CLIENTS
-                  && o.invokeNanos() <= operation.returnNanos()
-                  && o.returnNanos() >= operation.invokeNanos());
+      operations.removeIf(o ->
+          o.process() % CLIENTS == operation.process() % CLIENTS
+              && o.invokeNanos() <= operation.returnNanos()
+              && o.returnNanos() >= operation.invokeNanos());
       String[] words = operation.text().split(" ");
       operations.add(
           new OperationSpan(
@@ -336,25 +335,22 @@ final class SampleReports {
               state("n4", at(t), 0),
               state("n5", at(t), n5)));
     }
-    samples.removeIf(
-        sample ->
-            FAULTS.stream()
-                .anyMatch(
-                    fault ->
-                        fault.nodes().contains(sample.node())
-                            && sample.timeNanos() > fault.startNanos()
-                            && sample.timeNanos() < fault.endNanos()));
+    samples.removeIf(sample ->
+        FAULTS.stream()
+            .anyMatch(fault ->
+                fault.nodes().contains(sample.node())
+                    && sample.timeNanos() > fault.startNanos()
+                    && sample.timeNanos() < fault.endNanos()));
     return samples;
   }
 
   private static NodeState state(String node, long nanos, long offsetMillis) {
     String ballot =
         LEADERSHIPS.stream()
-            .filter(
-                leadership ->
-                    leadership.node().equals(node)
-                        && leadership.startNanos() <= nanos
-                        && nanos <= leadership.endNanos())
+            .filter(leadership ->
+                leadership.node().equals(node)
+                    && leadership.startNanos() <= nanos
+                    && nanos <= leadership.endNanos())
             .map(Leadership::ballot)
             .findFirst()
             .orElse("0.0.0");
@@ -445,10 +441,9 @@ final class SampleReports {
 
   private static Stream<NodeFacts.Downtime> downtimes(FaultRecord fault) {
     return fault.nodes().stream()
-        .map(
-            node ->
-                new NodeFacts.Downtime(
-                    node, fault.startNanos(), fault.endNanos(), fault.kind(), fault.look()));
+        .map(node ->
+            new NodeFacts.Downtime(
+                node, fault.startNanos(), fault.endNanos(), fault.kind(), fault.look()));
   }
 
   static FaultLook look(String kind) {

@@ -158,13 +158,12 @@ final class ApiCall<S> extends ServerCallStreamObserver<S> {
   @Override
   public void onNext(S response) {
     onTheWay++;
-    respond(
-        () -> {
-          client.onNext(response);
-          if (onTheWay-- == MAX_ON_THE_WAY && !ended) {
-            frontEnd.run(onReady);
-          }
-        });
+    respond(() -> {
+      client.onNext(response);
+      if (onTheWay-- == MAX_ON_THE_WAY && !ended) {
+        frontEnd.run(onReady);
+      }
+    });
   }
 
   @Override
@@ -178,11 +177,10 @@ final class ApiCall<S> extends ServerCallStreamObserver<S> {
 
   @Override
   public void onCompleted() {
-    respond(
-        () -> {
-          left = true;
-          client.onCompleted();
-        });
+    respond(() -> {
+      left = true;
+      client.onCompleted();
+    });
     end();
   }
 

@@ -142,16 +142,15 @@ final class ClientHistory {
         client
             .get(key(operation))
             .thenAccept(
-                endingTheRun(
-                    outcome -> {
-                      if (outcome instanceof Outcome.Ok<ClientResponse.ReadResult> ok) {
-                        cluster
-                            .oracle()
-                            .onRead(key(operation), ok.value().entry(), ok.value().height());
-                      }
-                      completeRead(op, outcome);
-                      then.run();
-                    }));
+                endingTheRun(outcome -> {
+                  if (outcome instanceof Outcome.Ok<ClientResponse.ReadResult> ok) {
+                    cluster
+                        .oracle()
+                        .onRead(key(operation), ok.value().entry(), ok.value().height());
+                  }
+                  completeRead(op, outcome);
+                  then.run();
+                }));
       }
       case "cas" -> {
         Long expected = lastValues.get(key);
@@ -159,11 +158,10 @@ final class ClientHistory {
         client
             .cas(key(operation), values.bytes(expected), values.bytes(operation.value()))
             .thenAccept(
-                endingTheRun(
-                    outcome -> {
-                      completeWrite(op, operation.value(), outcome);
-                      then.run();
-                    }));
+                endingTheRun(outcome -> {
+                  completeWrite(op, operation.value(), outcome);
+                  then.run();
+                }));
       }
       case "txn" -> issueTransaction(client, process, operation, then);
       case "scan" -> scan(client, process, then);
@@ -173,11 +171,10 @@ final class ClientHistory {
         Op op = invoke(process, "write", key, value);
         (deletes ? client.delete(key(operation)) : client.put(key(operation), values.bytes(value)))
             .thenAccept(
-                endingTheRun(
-                    outcome -> {
-                      completeWrite(op, value, outcome);
-                      then.run();
-                    }));
+                endingTheRun(outcome -> {
+                  completeWrite(op, value, outcome);
+                  then.run();
+                }));
       }
     }
   }
@@ -205,16 +202,15 @@ final class ClientHistory {
       Consumer<ExecutedRequest> onExecuted,
       Runnable then) {
     write.thenAccept(
-        endingTheRun(
-            outcome -> {
-              judge(outcome, false);
-              if (outcome instanceof Outcome.Ok<ExecutedRequest> ok) {
-                onExecuted.accept(ok.value());
-              } else {
-                failures.add(outcome.why());
-              }
-              then.run();
-            }));
+        endingTheRun(outcome -> {
+          judge(outcome, false);
+          if (outcome instanceof Outcome.Ok<ExecutedRequest> ok) {
+            onExecuted.accept(ok.value());
+          } else {
+            failures.add(outcome.why());
+          }
+          then.run();
+        }));
   }
 
   private void readRange(
@@ -226,17 +222,16 @@ final class ClientHistory {
     client
         .read(read, linearizable)
         .thenAccept(
-            endingTheRun(
-                outcome -> {
-                  open--;
-                  if (outcome instanceof Outcome.Ok<ExecutedRequest> ok) {
-                    reads++;
-                    cluster.oracle().onRangeRead(read, ok.value().result(), told);
-                  } else {
-                    failures.add(outcome.why());
-                  }
-                  then.run();
-                }));
+            endingTheRun(outcome -> {
+              open--;
+              if (outcome instanceof Outcome.Ok<ExecutedRequest> ok) {
+                reads++;
+                cluster.oracle().onRangeRead(read, ok.value().result(), told);
+              } else {
+                failures.add(outcome.why());
+              }
+              then.run();
+            }));
   }
 
   /**
@@ -279,14 +274,13 @@ final class ClientHistory {
         .txn(
             writesBoth ? both : mixed.fits(one) ? one : new Txn(List.of(), List.of(put), List.of()))
         .thenAccept(
-            endingTheRun(
-                outcome -> {
-                  completeWrite(first, operation.value(), outcome);
-                  if (second != null) {
-                    completeWrite(second, (Long) second.value(), outcome);
-                  }
-                  then.run();
-                }));
+            endingTheRun(outcome -> {
+              completeWrite(first, operation.value(), outcome);
+              if (second != null) {
+                completeWrite(second, (Long) second.value(), outcome);
+              }
+              then.run();
+            }));
   }
 
   private Compare hasLastValue(long key) {
@@ -308,27 +302,26 @@ final class ClientHistory {
     client
         .read(all, true)
         .thenAccept(
-            endingTheRun(
-                outcome -> {
-                  Map<Bytes, Bytes> found = new HashMap<>();
-                  if (outcome instanceof Outcome.Ok<ExecutedRequest> ok) {
-                    cluster.oracle().onRangeRead(all, ok.value().result(), told);
-                    Result.Committed read = (Result.Committed) ok.value().result();
-                    ((RangeReadResult) read.result().results().getFirst())
-                        .keyValues()
-                        .forEach(each -> found.put(each.key(), each.value()));
-                  }
-                  for (Op op : reads) {
-                    Bytes value = found.get(key((Long) op.key()));
-                    complete(
-                        outcome instanceof Outcome.Ok<ExecutedRequest> ok
-                            ? op.ok(values.number(value), nanos())
-                                .withPosition(ChainPosition.read(ok.value().position().height()))
-                                .withNode(ok.node())
-                            : op.fail(outcome.why(), nanos()));
-                  }
-                  then.run();
-                }));
+            endingTheRun(outcome -> {
+              Map<Bytes, Bytes> found = new HashMap<>();
+              if (outcome instanceof Outcome.Ok<ExecutedRequest> ok) {
+                cluster.oracle().onRangeRead(all, ok.value().result(), told);
+                Result.Committed read = (Result.Committed) ok.value().result();
+                ((RangeReadResult) read.result().results().getFirst())
+                    .keyValues()
+                    .forEach(each -> found.put(each.key(), each.value()));
+              }
+              for (Op op : reads) {
+                Bytes value = found.get(key((Long) op.key()));
+                complete(
+                    outcome instanceof Outcome.Ok<ExecutedRequest> ok
+                        ? op.ok(values.number(value), nanos())
+                            .withPosition(ChainPosition.read(ok.value().position().height()))
+                            .withNode(ok.node())
+                        : op.fail(outcome.why(), nanos()));
+              }
+              then.run();
+            }));
   }
 
   /** A future swallows the exceptions of its callbacks, but a violation must end the run. */

@@ -341,14 +341,13 @@ final class Duties {
     Map<SimulatedMachine, Integer> told = new LinkedHashMap<>();
     stopping.forEach(machine -> told.put(machine, machine.incarnation()));
     // The operator may start it again at once, after an earlier failure.
-    told.forEach(
-        (machine, incarnation) ->
-            check(
-                cluster.await(
-                    within, () -> !machine.isRunning() || machine.incarnation() > incarnation),
-                machine,
-                "stop",
-                within));
+    told.forEach((machine, incarnation) ->
+        check(
+            cluster.await(
+                within, () -> !machine.isRunning() || machine.incarnation() > incarnation),
+            machine,
+            "stop",
+            within));
   }
 
   private double slowestRate() {
@@ -365,18 +364,16 @@ final class Duties {
       Function<AriadneClient, CompletableFuture<? extends Outcome<?>>> request,
       Runnable then) {
     // Not within a turn of the client: it would not begin the next request.
-    by.accept(
-        client ->
-            request
-                .apply(client)
-                .thenAccept(
-                    outcome -> {
-                      if (outcome instanceof Outcome.Ok<?>) {
-                        cluster.eventQueue().after(1, then);
-                      } else {
-                        cluster.eventQueue().after(STEP_MICROS, () -> ask(by, request, then));
-                      }
-                    }));
+    by.accept(client ->
+        request
+            .apply(client)
+            .thenAccept(outcome -> {
+              if (outcome instanceof Outcome.Ok<?>) {
+                cluster.eventQueue().after(1, then);
+              } else {
+                cluster.eventQueue().after(STEP_MICROS, () -> ask(by, request, then));
+              }
+            }));
   }
 
   private boolean isConnected(SimulatedMachine machine) {

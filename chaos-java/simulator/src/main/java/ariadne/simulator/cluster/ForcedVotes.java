@@ -129,10 +129,9 @@ final class ForcedVotes {
     DiskState disk = disks[node];
     boolean certain =
         disk.unforced.stream()
-            .noneMatch(
-                record ->
-                    record instanceof LogRecord.ChainTruncated r && r.height() < height
-                        || record instanceof LogRecord.SnapshotInstalled);
+            .noneMatch(record ->
+                record instanceof LogRecord.ChainTruncated r && r.height() < height
+                    || record instanceof LogRecord.SnapshotInstalled);
     return certain && height <= disk.chain.size() ? disk.chain.get((int) height - 1) : null;
   }
 
@@ -160,14 +159,13 @@ final class ForcedVotes {
   /** The ballots of a block, each with its nodes. */
   List<String> describe(Hash block) {
     return votes.getOrDefault(block, List.of()).stream()
-        .map(
-            vote ->
-                vote.ballot
-                    + " by "
-                    + LongStream.range(1, disks.length)
-                        .filter(id -> (vote.nodes >>> id & 1) == 1)
-                        .boxed()
-                        .toList())
+        .map(vote ->
+            vote.ballot
+                + " by "
+                + LongStream.range(1, disks.length)
+                    .filter(id -> (vote.nodes >>> id & 1) == 1)
+                    .boxed()
+                    .toList())
         .toList();
   }
 }

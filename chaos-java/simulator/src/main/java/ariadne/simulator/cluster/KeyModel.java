@@ -71,10 +71,9 @@ final class KeyModel {
     changes
         .tailMap(query.fromRevision())
         .forEach((revision, events) -> found.addAll(revision > upTo ? List.of() : events.values()));
-    found.removeIf(
-        each ->
-            !in(query.keys(), each.keyValue().key())
-                || !(each.deleted() ? query.deletes() : query.puts()));
+    found.removeIf(each ->
+        !in(query.keys(), each.keyValue().key())
+            || !(each.deleted() ? query.deletes() : query.puts()));
     return query.returnsPrevious()
         ? found
         : found.stream()
@@ -192,17 +191,15 @@ final class KeyModel {
           && holds(compare.relation(), 0L, compare.number());
     }
     return found.stream()
-        .allMatch(
-            each ->
-                switch (compare.target()) {
-                  case VALUE -> holds(compare.relation(), each.value(), compare.value());
-                  case LEASE -> holds(compare.relation(), each.lease(), compare.number());
-                  case VERSION -> holds(compare.relation(), each.version(), compare.number());
-                  case MOD_REVISION ->
-                      holds(compare.relation(), each.modRevision(), compare.number());
-                  case CREATE_REVISION ->
-                      holds(compare.relation(), each.createRevision(), compare.number());
-                });
+        .allMatch(each ->
+            switch (compare.target()) {
+              case VALUE -> holds(compare.relation(), each.value(), compare.value());
+              case LEASE -> holds(compare.relation(), each.lease(), compare.number());
+              case VERSION -> holds(compare.relation(), each.version(), compare.number());
+              case MOD_REVISION -> holds(compare.relation(), each.modRevision(), compare.number());
+              case CREATE_REVISION ->
+                  holds(compare.relation(), each.createRevision(), compare.number());
+            });
   }
 
   private static <T extends Comparable<T>> boolean holds(
@@ -310,15 +307,14 @@ final class KeyModel {
       return new RangeReadResult(List.of(), false, all.size());
     }
     Comparator<KeyValue> order =
-        Comparator.comparing(
-            each ->
-                switch (read.order().target()) {
-                  case KEY -> each.key();
-                  case VALUE -> each.value();
-                  case VERSION -> number(each.version());
-                  case MOD_REVISION -> number(each.modRevision());
-                  case CREATE_REVISION -> number(each.createRevision());
-                });
+        Comparator.comparing(each ->
+            switch (read.order().target()) {
+              case KEY -> each.key();
+              case VALUE -> each.value();
+              case VERSION -> number(each.version());
+              case MOD_REVISION -> number(each.modRevision());
+              case CREATE_REVISION -> number(each.createRevision());
+            });
     List<KeyValue> found = new ArrayList<>();
     TxnOperation.RevisionFilter filter = read.filter();
     for (KeyValue each : all) {

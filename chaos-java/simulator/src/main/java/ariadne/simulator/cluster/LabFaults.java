@@ -70,13 +70,9 @@ final class LabFaults implements FaultInjector {
       int place = active.indexOf(ended);
       active.remove(place);
       List<Fault> others = active.stream().map(StartedFault::fault).toList();
-      change(
-          () ->
-              OverlappingFaults.end(
-                  ended.fault,
-                  others.subList(0, place),
-                  others.subList(place, others.size()),
-                  this));
+      change(() ->
+          OverlappingFaults.end(
+              ended.fault, others.subList(0, place), others.subList(place, others.size()), this));
     }
   }
 

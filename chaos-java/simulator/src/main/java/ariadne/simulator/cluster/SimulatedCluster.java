@@ -254,18 +254,17 @@ final class SimulatedCluster {
     }
     outstanding[id]++;
     SimulatedClient client = clients.get(id - 1);
-    client.execute(
-        () ->
-            history.issue(
-                client.client,
-                client.host.id,
-                operation,
-                () -> {
-                  outstanding[id]--;
-                  if (plan.brief() && outstanding[id] == 0) {
-                    close(id);
-                  }
-                }));
+    client.execute(() ->
+        history.issue(
+            client.client,
+            client.host.id,
+            operation,
+            () -> {
+              outstanding[id]--;
+              if (plan.brief() && outstanding[id] == 0) {
+                close(id);
+              }
+            }));
   }
 
   /** Whether every operation and every change of members has its outcome. */
@@ -451,18 +450,16 @@ final class SimulatedCluster {
     ClientRequest.ChangeMember change =
         new ClientRequest.ChangeMember(changeIds.next(), kind, name, address);
     openChanges++;
-    operator.execute(
-        () ->
-            operator
-                .client
-                .changeMember(change)
-                .thenAccept(
-                    outcome -> {
-                      openChanges--;
-                      if (outcome instanceof Outcome.Ok<ClientResponse.Executed>) {
-                        faultCounts.add(counted);
-                      }
-                    }));
+    operator.execute(() ->
+        operator
+            .client
+            .changeMember(change)
+            .thenAccept(outcome -> {
+              openChanges--;
+              if (outcome instanceof Outcome.Ok<ClientResponse.Executed>) {
+                faultCounts.add(counted);
+              }
+            }));
   }
 
   void runFor(long micros) {

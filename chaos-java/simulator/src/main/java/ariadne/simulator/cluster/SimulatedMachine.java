@@ -278,14 +278,12 @@ final class SimulatedMachine implements SimulatedHost.Program {
       ChainVerification found = reader.verify(body -> {});
       checkUndamaged(found.corruptRanges());
       checkUndamaged(found.archiveDamage());
-      reader.forEachDecided(
-          block ->
-              Violation.check(
-                  block.height() <= oracle.height()
-                      && block.hash().equals(oracle.hash(block.height())),
-                  "the disk of node %d has %s as decided",
-                  host.id,
-                  block));
+      reader.forEachDecided(block ->
+          Violation.check(
+              block.height() <= oracle.height() && block.hash().equals(oracle.hash(block.height())),
+              "the disk of node %d has %s as decided",
+              host.id,
+              block));
       return found;
     } catch (ChainException e) {
       throw new Violation("the disk of node " + host.id + " can't be read: " + e.getMessage(), e);

@@ -332,12 +332,11 @@ final class SimulatedNetwork {
     trace.carried(now, payload, sentMicros);
     traffic.carried(now.transport.host.id, now.remote, payload);
     SimulatedConnection to = now.other;
-    to.transport.arrive(
-        () -> {
-          if (to.attachment() != null) {
-            to.read(payload);
-          }
-        });
+    to.transport.arrive(() -> {
+      if (to.attachment() != null) {
+        to.read(payload);
+      }
+    });
   }
 
   private void reset(SimulatedConnection connection, String reason) {

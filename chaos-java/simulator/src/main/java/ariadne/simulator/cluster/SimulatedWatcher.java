@@ -106,14 +106,13 @@ final class SimulatedWatcher {
     int current = connection;
     watches
         .revision()
-        .thenAccept(
-            revision ->
-                arrive(
-                    current,
-                    () -> {
-                      query = query.from(revision + 1);
-                      ask(watches);
-                    }));
+        .thenAccept(revision ->
+            arrive(
+                current,
+                () -> {
+                  query = query.from(revision + 1);
+                  ask(watches);
+                }));
   }
 
   /** Runs after the turn of the node, because only then the oracle knows what was decided. */
@@ -150,12 +149,11 @@ final class SimulatedWatcher {
     }
     watches
         .revision()
-        .thenAccept(
-            revision -> {
-              if (!answer.isDone()) {
-                arrive(current, () -> onProgress(revision));
-              }
-            });
+        .thenAccept(revision -> {
+          if (!answer.isDone()) {
+            arrive(current, () -> onProgress(revision));
+          }
+        });
   }
 
   private void onEvents(WatchService watches, WatchEvents events) {

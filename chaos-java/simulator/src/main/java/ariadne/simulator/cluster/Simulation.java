@@ -200,13 +200,11 @@ public final class Simulation {
       case SimulatedAction.KillLeader d ->
           cluster.machines().stream()
               .filter(SimulatedMachine::isLeader)
-              .forEach(
-                  machine ->
-                      machine.host.killInNextForce(
-                          () -> {
-                            count(SimulatedFault.LEADER_POWER);
-                            machine.cutPowerAndRestart();
-                          }));
+              .forEach(machine ->
+                  machine.host.killInNextForce(() -> {
+                    count(SimulatedFault.LEADER_POWER);
+                    machine.cutPowerAndRestart();
+                  }));
       case SimulatedAction.StartNode d -> cluster.machine(d.node()).start();
       case SimulatedAction.PauseNode d -> count(SimulatedFault.PAUSE);
       case SimulatedAction.SetClockRate d -> {

@@ -136,14 +136,13 @@ public final class SimulationPage implements Consumer<Event> {
         .append("<div class=\"card\"><ol>\n");
     schedule
         .steps()
-        .forEach(
-            step ->
-                page.append(
-                    String.format(
-                        Locale.ROOT,
-                        "<li><b>%.3f s</b><code>%s</code></li>%n",
-                        step.atMicros() / 1e6,
-                        escaped(schedule.plan().withHostNames(step.action().line())))));
+        .forEach(step ->
+            page.append(
+                String.format(
+                    Locale.ROOT,
+                    "<li><b>%.3f s</b><code>%s</code></li>%n",
+                    step.atMicros() / 1e6,
+                    escaped(schedule.plan().withHostNames(step.action().line())))));
     page.append("</ol></div>\n");
   }
 

@@ -420,11 +420,10 @@ public record SimulationPlan(
   /** The text with the names of clients, c1 and so on, for hosts that are no nodes. */
   String withHostNames(String line) {
     return HOST.matcher(line)
-        .replaceAll(
-            host -> {
-              int id = Integer.parseInt(host.group(1));
-              return id > machines() ? "c" + (id - machines()) : host.group();
-            });
+        .replaceAll(host -> {
+          int id = Integer.parseInt(host.group(1));
+          return id > machines() ? "c" + (id - machines()) : host.group();
+        });
   }
 
   /** Undoes {@link #withHostNames}. */

@@ -97,9 +97,8 @@ public record SimulationSchedule(long seed, SimulationPlan plan, List<ScheduledA
     StringBuilder text = new StringBuilder(FIRST_LINE).append('\n');
     text.append("seed ").append(seed).append('\n');
     plan.values()
-        .forEach(
-            (name, value) ->
-                text.append("plan ").append(name).append(' ').append(value).append('\n'));
+        .forEach((name, value) ->
+            text.append("plan ").append(name).append(' ').append(value).append('\n'));
     steps.forEach(step -> text.append(plan.withHostNames(step.line())).append('\n'));
     return text.toString();
   }

@@ -596,20 +596,18 @@ final class StateModel {
         height,
         store.sessions(),
         sessions.size());
-    sessions.forEach(
-        (number, session) ->
-            session.results.forEach(
-                (sequence, result) -> {
-                  OperationId id = new OperationId(number, sequence);
-                  ExecutedRequest kept = store.lookup(id).orElse(null);
-                  check(
-                      result.equals(kept),
-                      "node %d at height %d would repeat %s as %s, the chain says %s",
-                      node,
-                      height,
-                      id,
-                      kept,
-                      result);
-                }));
+    sessions.forEach((number, session) ->
+        session.results.forEach((sequence, result) -> {
+          OperationId id = new OperationId(number, sequence);
+          ExecutedRequest kept = store.lookup(id).orElse(null);
+          check(
+              result.equals(kept),
+              "node %d at height %d would repeat %s as %s, the chain says %s",
+              node,
+              height,
+              id,
+              kept,
+              result);
+        }));
   }
 }

@@ -40,12 +40,11 @@ final class SurvivingArchive {
     lost.keySet().removeIf(name -> !name.endsWith(".seg"));
     heir.fileSystem
         .files()
-        .forEach(
-            (path, file) -> {
-              if (Arrays.equals(lost.get(name(path)), content(file))) {
-                lost.remove(name(path));
-              }
-            });
+        .forEach((path, file) -> {
+          if (Arrays.equals(lost.get(name(path)), content(file))) {
+            lost.remove(name(path));
+          }
+        });
     Violation.check(
         lost.isEmpty(), "node %d has lost the surviving files %s", heir.host.id, lost.keySet());
   }

@@ -277,13 +277,12 @@ final class WatchClient implements ApiClients.ApiClient {
       return "a request for progress has no answer";
     }
     return watchers.stream()
-        .flatMap(
-            each ->
-                !cluster.oracle().hasSeen(each.query, calmRevision)
-                    ? Stream.of("a watcher has not seen all changes")
-                    : each.wantsNotices && !each.notified
-                        ? Stream.of("a watcher gets no notices of progress")
-                        : Stream.empty())
+        .flatMap(each ->
+            !cluster.oracle().hasSeen(each.query, calmRevision)
+                ? Stream.of("a watcher has not seen all changes")
+                : each.wantsNotices && !each.notified
+                    ? Stream.of("a watcher gets no notices of progress")
+                    : Stream.empty())
         .findFirst()
         .orElse("");
   }

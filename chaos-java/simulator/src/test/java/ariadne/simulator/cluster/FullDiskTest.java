@@ -17,9 +17,8 @@ class FullDiskTest {
 
   private List<String> of(String operation, long from, long to) {
     return events.stream()
-        .filter(
-            event ->
-                event.contains(operation) && at(event) >= from * SECOND && at(event) < to * SECOND)
+        .filter(event ->
+            event.contains(operation) && at(event) >= from * SECOND && at(event) < to * SECOND)
         .toList();
   }
 

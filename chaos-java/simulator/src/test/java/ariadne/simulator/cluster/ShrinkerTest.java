@@ -96,10 +96,9 @@ class ShrinkerTest {
 
   @Test
   void aPassingRunCannotBeShrunk() {
-    assertThatThrownBy(
-            () ->
-                new Shrinker(id -> new NodeFactory(), 10, (run, best) -> {})
-                    .shrink(SimulationSchedule.draw(3)))
+    assertThatThrownBy(() ->
+            new Shrinker(id -> new NodeFactory(), 10, (run, best) -> {})
+                .shrink(SimulationSchedule.draw(3)))
         .hasMessage("this schedule does not fail");
   }
 

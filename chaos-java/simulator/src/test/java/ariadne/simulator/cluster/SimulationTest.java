@@ -148,11 +148,10 @@ class SimulationTest {
     }
     assertThat(
             events.stream()
-                .anyMatch(
-                    event ->
-                        event instanceof Trace.Event.FrameDelivered delivered
-                            && delivered.isHeartbeat()
-                            && delivered.sentMicros() < delivered.atMicros()))
+                .anyMatch(event ->
+                    event instanceof Trace.Event.FrameDelivered delivered
+                        && delivered.isHeartbeat()
+                        && delivered.sentMicros() < delivered.atMicros()))
         .isTrue();
   }
 

@@ -74,12 +74,11 @@ public record Evidence(
 
     /** The figure that {@code --served} judges, rounded down to one decimal. */
     public Optional<BigDecimal> percentWithQuorum() {
-      return shareWithQuorum.map(
-          share ->
-              BigDecimal.valueOf(share)
-                  .movePointRight(2)
-                  .setScale(1, RoundingMode.FLOOR)
-                  .stripTrailingZeros());
+      return shareWithQuorum.map(share ->
+          BigDecimal.valueOf(share)
+              .movePointRight(2)
+              .setScale(1, RoundingMode.FLOOR)
+              .stripTrailingZeros());
     }
   }
 

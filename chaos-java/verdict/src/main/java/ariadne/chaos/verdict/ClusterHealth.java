@@ -117,13 +117,12 @@ public final class ClusterHealth {
     List<String> absent =
         Stream.concat(excusedNodes().stream(), inconclusive().stream().map(NodeFailure::node))
             .toList();
-    return roles.select(
-        role -> {
-          int size = role.nodes().size();
-          long left = role.nodes().stream().filter(it -> !absent.contains(it)).count();
-          return left < size
-              && !contract.of(role).quorum(size).map(it -> left >= it).orElse(state.isServing());
-        });
+    return roles.select(role -> {
+      int size = role.nodes().size();
+      long left = role.nodes().stream().filter(it -> !absent.contains(it)).count();
+      return left < size
+          && !contract.of(role).quorum(size).map(it -> left >= it).orElse(state.isServing());
+    });
   }
 
   /** Whether every failing node is idle and listens, so that it shows no sign of starting. */

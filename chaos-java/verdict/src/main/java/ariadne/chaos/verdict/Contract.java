@@ -214,13 +214,12 @@ public record Contract(
   /** How many of so many nodes it needs in order to be available. */
   public Optional<Integer> quorum(int nodes) {
     return Optional.ofNullable(declared(ContractKey.QUORUM).value())
-        .map(
-            value ->
-                switch (value) {
-                  case "majority" -> nodes / 2 + 1;
-                  case "all" -> nodes;
-                  default -> Integer.parseInt(value);
-                });
+        .map(value ->
+            switch (value) {
+              case "majority" -> nodes / 2 + 1;
+              case "all" -> nodes;
+              default -> Integer.parseInt(value);
+            });
   }
 
   /** How many nodes of a role must work together. Without a declaration, it is a majority. */

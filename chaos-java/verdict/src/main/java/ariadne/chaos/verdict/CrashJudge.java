@@ -47,20 +47,18 @@ public final class CrashJudge {
         continue;
       }
       causes.stream()
-          .filter(
-              cause ->
-                  sameCause(cause.getFirst(), next)
-                      || cause.stream()
-                          .anyMatch(it -> trigger(it) == trigger(next) && sameCause(it, next)))
+          .filter(cause ->
+              sameCause(cause.getFirst(), next)
+                  || cause.stream()
+                      .anyMatch(it -> trigger(it) == trigger(next) && sameCause(it, next)))
           .findFirst()
           .ifPresentOrElse(
               cause -> cause.add(next), () -> causes.add(new ArrayList<>(List.of(next))));
     }
     return causes.stream()
-        .map(
-            it ->
-                new CrashFinding(
-                    standing(it.getFirst(), contract), category(it.getFirst()), List.copyOf(it)))
+        .map(it ->
+            new CrashFinding(
+                standing(it.getFirst(), contract), category(it.getFirst()), List.copyOf(it)))
         .toList();
   }
 

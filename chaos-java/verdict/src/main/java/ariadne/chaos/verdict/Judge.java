@@ -64,11 +64,10 @@ public final class Judge {
         .ifPresent(all::add);
     return all.stream()
         .map(finding -> underClockSkew(finding, evidence, contract))
-        .map(
-            it ->
-                it.standing() == Standing.PROVED && !doubts(it, evidence, contract).isEmpty()
-                    ? it.suspected()
-                    : it)
+        .map(it ->
+            it.standing() == Standing.PROVED && !doubts(it, evidence, contract).isEmpty()
+                ? it.suspected()
+                : it)
         .sorted(ORDER)
         .toList();
   }

@@ -87,9 +87,8 @@ public record LossAllowance(double seconds, CutScope scope) {
   List<InjectedFault> coveredCuts(List<InjectedFault> faults, List<String> nodes) {
     List<InjectedFault> cuts = faults.stream().filter(it -> it.kind() == FaultKind.POWER).toList();
     return cuts.stream()
-        .filter(
-            cut ->
-                forCut(nodesWithoutPower(cut.startNanos(), cuts, nodes), nodes.size()).seconds >= 0)
+        .filter(cut ->
+            forCut(nodesWithoutPower(cut.startNanos(), cuts, nodes), nodes.size()).seconds >= 0)
         .toList();
   }
 

@@ -18,10 +18,9 @@ public record UnsyncedText(List<UnsyncedFile> files, Contract contract) {
   /** Those that a node needed again, and that were unsynced for longer than the contract allows. */
   public List<UnsyncedFile> notable() {
     return files.stream()
-        .filter(
-            it ->
-                it.wasNeeded()
-                    && !contract.ofNode(it.node()).mayLose().allowsUnsynced(it.file().seconds()))
+        .filter(it ->
+            it.wasNeeded()
+                && !contract.ofNode(it.node()).mayLose().allowsUnsynced(it.file().seconds()))
         .toList();
   }
 
@@ -44,10 +43,9 @@ public record UnsyncedText(List<UnsyncedFile> files, Contract contract) {
   /** All files, a line each with the time of the cut. */
   public String all() {
     return files.stream()
-        .map(
-            it ->
-                String.format(
-                    Locale.ROOT, "%.3f %s%s%n", it.cutNanos() / 1e9, sentence(it), fate(it, false)))
+        .map(it ->
+            String.format(
+                Locale.ROOT, "%.3f %s%s%n", it.cutNanos() / 1e9, sentence(it), fate(it, false)))
         .collect(Collectors.joining());
   }
 

@@ -91,15 +91,14 @@ class CrashJudgeTest {
     CrashEvidence kill = recorded(crash(RunStage.FAILOVER, CrashKind.KILL, "log", exits("bye")));
     CrashEvidence disk = recorded(failed(CallKind.FSYNC, false, exits("bye")));
     Map.of("kill", kill, "disk", disk)
-        .forEach(
-            (fault, allowed) ->
-                assertThat(
-                        CrashJudge.findings(
-                            List.of(plain, kill, disk), Contract.of(Map.of("may-exit", fault))))
-                    .hasSize(3)
-                    .filteredOn(it -> it.standing() == Standing.ALLOWED)
-                    .extracting(CrashFinding::example)
-                    .containsExactly(allowed));
+        .forEach((fault, allowed) ->
+            assertThat(
+                    CrashJudge.findings(
+                        List.of(plain, kill, disk), Contract.of(Map.of("may-exit", fault))))
+                .hasSize(3)
+                .filteredOn(it -> it.standing() == Standing.ALLOWED)
+                .extracting(CrashFinding::example)
+                .containsExactly(allowed));
   }
 
   @Test

@@ -23,30 +23,24 @@ final class FindingTableTest {
             .takeWhile(line -> line.startsWith("|"))
             .skip(2)
             .map(line -> line.split("\\s*\\|\\s*", -1))
-            .map(
-                cells ->
-                    String.join(
-                        " ",
-                        cells[1],
-                        cells[2],
-                        cells[3],
-                        key.matcher(cells[5])
-                            .results()
-                            .map(it -> it.group(1))
-                            .findFirst()
-                            .orElse("")))
+            .map(cells ->
+                String.join(
+                    " ",
+                    cells[1],
+                    cells[2],
+                    cells[3],
+                    key.matcher(cells[5]).results().map(it -> it.group(1)).findFirst().orElse("")))
             .toList();
     assertThat(documented)
         .containsExactlyElementsOf(
             Stream.of(FindingType.values())
-                .map(
-                    type ->
-                        String.join(
-                            " ",
-                            "`" + type.label() + "`",
-                            name(type.kind()),
-                            name(type.standing()),
-                            type.excuse().map(ContractKey::label).orElse("")))
+                .map(type ->
+                    String.join(
+                        " ",
+                        "`" + type.label() + "`",
+                        name(type.kind()),
+                        name(type.standing()),
+                        type.excuse().map(ContractKey::label).orElse("")))
                 .toList());
   }
 
