@@ -60,6 +60,11 @@ public interface ClientFactory {
     return "";
   }
 
+  /** The same advice, but only if this error shows that the feature is missing. */
+  default String remedy(String function, String error) {
+    return "";
+  }
+
   /** The nodes have started with empty data. */
   default void beginCluster() {}
 
@@ -124,6 +129,11 @@ public interface ClientFactory {
       @Override
       public String remedy(String function) {
         return RedisDatabase.remedy(function);
+      }
+
+      @Override
+      public String remedy(String function, String error) {
+        return RedisDatabase.saysNoScripts(error) ? remedy(function) : "";
       }
     };
   }

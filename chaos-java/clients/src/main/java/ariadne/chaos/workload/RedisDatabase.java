@@ -18,6 +18,12 @@ import java.util.stream.Collectors;
 
 /** A database that speaks the protocol of Redis: {@code GET}, {@code SET}, and a script for cas. */
 public final class RedisDatabase implements Database {
+  /** An error from within a script names the script's line, and shows that scripts run. */
+  private static final Pattern NO_SCRIPTS =
+      Pattern.compile(
+          "\\b(ERR|NOPERM)\\b(?!.*(user_script|running script))"
+              + ".*(?i:lua|script|eval|unknown command|support)");
+
   private static final int MAX_REDIRECTS = 5;
 
   /** Stores without hash slots omit the slot. */
@@ -80,6 +86,11 @@ public final class RedisDatabase implements Database {
   public RedisDatabase sharing(RedisAnswers ofTest) {
     answers = ofTest;
     return this;
+  }
+
+  /** Whether an error says that the store runs no scripts. */
+  public static boolean saysNoScripts(String error) {
+    return NO_SCRIPTS.matcher(error).find();
   }
 
   /** Advice for a store that fails a trial operation; empty unless that needs a script. */

@@ -23,9 +23,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
 
 /**
  * Asks a database before a test what the workload will ask: many nodes listen before they can
@@ -50,7 +50,7 @@ final class ServingCheck implements AutoCloseable {
   private final AdaptiveTimeout timeout;
   private final Function<String, Database> connector;
   private final ClusterListener eventListener;
-  private final UnaryOperator<String> remedies;
+  private final BinaryOperator<String> remedies;
   private final LongSupplier clockNanos;
   private final Pause pause;
   private final long deadlineNanos;
@@ -72,7 +72,7 @@ final class ServingCheck implements AutoCloseable {
 
   /**
    * @param connector creates a client of a node
-   * @param remedies by function: advice if it needs a feature that a database may lack; else empty
+   * @param remedies by function and error: advice if the database lacks a feature; else empty
    * @param timeoutNanos until a node must serve the first operation
    */
   ServingCheck(
@@ -80,7 +80,7 @@ final class ServingCheck implements AutoCloseable {
       Function<String, Database> connector,
       AdaptiveTimeout timeout,
       ClusterListener eventListener,
-      UnaryOperator<String> remedies,
+      BinaryOperator<String> remedies,
       LongSupplier clockNanos,
       Pause pause,
       long timeoutNanos) {
@@ -165,7 +165,8 @@ final class ServingCheck implements AutoCloseable {
 
   /** Warns of an operation that every node fails. Returns whether the test still uses it. */
   private boolean keepsFailing(TrialOperation operation, String problem, Database.Reply reply) {
-    String remedy = reply.isDeclined() ? "" : remedies.apply(operation.function());
+    String remedy =
+        reply.isDeclined() ? "" : remedies.apply(operation.function(), "" + reply.reason());
     String warning =
         remedy.isEmpty()
             ? "no node is available for " + operation.function() + ": " + problem
@@ -260,7 +261,7 @@ final class ServingCheck implements AutoCloseable {
 
   /** The user may not know what an operation needs, or that the lab sends deletes by default. */
   private String remedy(String name, TrialOperation operation, Database.Reply reply) {
-    String ofClient = remedies.apply(operation.function());
+    String ofClient = remedies.apply(operation.function(), "" + reply.reason());
     if (!ofClient.isEmpty() && reply.outcome() == ReplyOutcome.REJECTED && !reply.isDeclined()) {
       return "; " + ofClient;
     }

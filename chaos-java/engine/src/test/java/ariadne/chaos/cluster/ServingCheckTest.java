@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
-import java.util.function.UnaryOperator;
+import java.util.function.BinaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,7 +32,7 @@ final class ServingCheckTest {
   private final List<String> events = new ArrayList<>();
   private final List<String> asked = new CopyOnWriteArrayList<>();
   private final RecordingLab lab = new RecordingLab(3);
-  private UnaryOperator<String> remedies = function -> "";
+  private BinaryOperator<String> remedies = (_, _) -> "";
   private long nowNanos;
   private AdaptiveTimeout timeout = new AdaptiveTimeout(1_500, true, 3);
 
@@ -205,6 +205,27 @@ final class ServingCheckTest {
         .last()
         .asString()
         .startsWith("no node is available for cas: the answer of n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "no connection to n1",
+        "BUSY Redis is busy running a script",
+        "ERR Error running script (call to f_1): @user_script:2: OOM command not allowed",
+        "ERR internal error"
+      })
+  void aRedisStoreWhoseScriptsFailKeepsItsCas(String error) throws InterruptedException {
+    remedies = ClientFactory.ofRedis()::remedy;
+    ServingCheck check =
+        check((_, function) ->
+            function.equals("cas")
+                ? not(Database.ReplyStatus.FAILED, error)
+                : ok(function.equals("read") ? "1" : null));
+    for (TrialOperation operation : Workloads.named("register", 1).trials().subList(0, 3)) {
+      assertThat(check.has(operation)).isTrue();
+    }
+    assertThat(events).last().asString().startsWith("no node is available for cas: ");
   }
 
   @Test
