@@ -119,7 +119,6 @@ final class CommandRun {
             return new String(bytes, StandardCharsets.UTF_8);
           }
         });
-    // A read of a pipe would pin the carrier of a virtual thread.
     Thread.ofPlatform().daemon().name("command output").start(text);
     return text;
   }

@@ -74,15 +74,27 @@ final class LateAbsences {
       }
     }
     Optional<String> witness = newKeyWith(shape, newKey + "-absent", read);
-    // An error such as "400 wrong shard" answers a write of that key as well.
     boolean isAbsence =
         witness.isPresent()
-            && !AnswerShape.nameOf(node.write(witness.get(), value)).equals(shape)
+            && isAsWritable(witness.get(), key, value, shape, node)
             && known.shows(read.of(key), value);
     if (isAbsence) {
       learned.add(shape);
     }
     return isAbsence;
+  }
+
+  /**
+   * Whether the node treats a write of the new key like one of the stored key. A wrong or dead
+   * shard fails only the former, whereas a read-only replica refuses both.
+   */
+  private static boolean isAsWritable(
+      String newKey, String storedKey, String value, String shape, HttpTransport node)
+      throws NoHttpAnswer, InterruptedException {
+    HttpAnswer write = node.write(newKey, value);
+    String answer = AnswerShape.nameOf(write);
+    return !answer.equals(shape)
+        && (write.isSuccess() || answer.equals(AnswerShape.nameOf(node.write(storedKey, value))));
   }
 
   /** The key must get the shape several times in a row, which an error by chance would not do. */

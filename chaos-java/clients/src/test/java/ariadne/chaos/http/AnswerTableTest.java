@@ -132,6 +132,15 @@ final class AnswerTableTest {
   }
 
   @Test
+  void theErrorOfADeadShardIsNotLearnedAsAnAbsence() throws InterruptedException {
+    store.absent = "400 alpha has nothing";
+    Database client = calibrated();
+    store.absentOnShard = "400 beta has no leader";
+    store.writtenOnShard = "503 try again";
+    assertThat(client.get("r7").status()).isEqualTo(ReplyStatus.FAILED);
+  }
+
+  @Test
   void anErrorOfOneKeyIsNotLearnedAsAnAbsence() throws InterruptedException {
     store.absent = "400 alpha has nothing";
     Database client = calibrated();

@@ -430,6 +430,16 @@ final class HttpDatabaseTest {
   }
 
   @Test
+  void anIndeterminateUpdateEndsTheClientIdEvenWithoutNumbers() throws InterruptedException {
+    Database client = calibrated("--header=Authorization: {lab:client}");
+    store.always = "503 leader lost";
+    assertThat(client.put("k", "1").status()).isEqualTo(ReplyStatus.INDETERMINATE);
+    String first = store.request;
+    client.put("k", "1");
+    assertThat(store.request).isNotEqualTo(first);
+  }
+
+  @Test
   void anUnknownPlaceholderGetsAdvice() throws InterruptedException {
     calibrated("--read=GET /{key} {id}");
     assertThat(store.remarks).anyMatch(it -> it.matches("\\{id} is no placeholder.*lab:seq.*"));

@@ -64,6 +64,9 @@ public final class MockStore implements AutoCloseable {
   /** Unless it is null, the answer to a read of an absent key whose name ends with 7. */
   volatile String absentOnShard;
 
+  /** Unless it is null, the answer to an update of such a key, which then has no effect. */
+  volatile String writtenOnShard;
+
   /** Unless it is null, the header of every answer. */
   volatile String location;
 
@@ -248,6 +251,9 @@ public final class MockStore implements AutoCloseable {
       return values.containsKey(key)
           ? (conditions.containsKey("local") ? foundLocally : found).replace("VERSION", version)
           : key.endsWith("7") && absentOnShard != null ? absentOnShard : absent;
+    }
+    if (key.endsWith("7") && writtenOnShard != null) {
+      return writtenOnShard;
     }
     updates.incrementAndGet();
     if (conditions.containsKey("set")) {
