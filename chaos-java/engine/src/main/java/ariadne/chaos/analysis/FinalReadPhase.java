@@ -14,7 +14,7 @@ public record FinalReadPhase(long startNanos, long reappeared, ReadExtent extent
   public static final FinalReadPhase SKIPPED =
       new FinalReadPhase(Long.MAX_VALUE, 0, ReadExtent.SKIPPED);
 
-  /** A test leaves out reads only if it has already proved a failure. */
+  /** A test leaves out reads only after a proved failure, or after Ctrl-C. */
   public enum ReadExtent {
     WHOLE,
     /** Missing writes were not read again, so they do not count as lost. */

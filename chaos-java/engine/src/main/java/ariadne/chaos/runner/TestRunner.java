@@ -81,10 +81,11 @@ final class TestRunner {
         // The user's machines must be left in working order in any case.
         new RoundPhase("start", () -> goesOn() || isRemote, supervisor::startAll),
         new RoundPhase("replacements", () -> goesOn() || isRemote, cluster::finishReplacements),
-        new RoundPhase(
-            "listening", () -> goesOn() ? !round.mayProbe() : isRemote, supervisor::awaitListening),
         new RoundPhase("recovery", this::mayProbe, recovery::awaitNodes),
         new RoundPhase("rotation", this::mayIsolate, recovery::rotateLeaders),
+        // This replaces the wait for recovery, also if Ctrl-C has cut that short.
+        new RoundPhase(
+            "listening", () -> goesOn() ? !round.mayProbe() : isRemote, supervisor::awaitListening),
         new RoundPhase("convergence", this::goesOn, this::awaitSameState),
         new RoundPhase("final-reads", this::goesOn, this::finalReads),
         // The chains of later rounds would hold what no client of the round has written.

@@ -326,7 +326,8 @@ final class ReportPageBrowserTest {
                     document.querySelector("main").style.width = "%dpx";
                     Counterexample.draw();
                     const boxes = labels();
-                    const svg = document.querySelector("#counterexample svg").getBoundingClientRect();
+                    const svg = document.querySelector("#counterexample svg")
+                      .getBoundingClientRect();
                     document.body.dataset.labels = boxes.length;
                     document.body.dataset.covered = overlaps(boxes);
                     document.body.dataset.cut = boxes
