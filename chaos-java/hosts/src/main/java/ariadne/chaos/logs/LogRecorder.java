@@ -1,6 +1,7 @@
 package ariadne.chaos.logs;
 
 import java.io.IOException;
+import java.nio.file.ClosedWatchServiceException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,10 +16,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.apache.commons.io.IOUtils;
 
 /**
  * Records when the nodes' logs grow, and bounds their size. The nodes write straight to their
@@ -44,6 +47,7 @@ public final class LogRecorder implements AutoCloseable {
   private final List<LogCopier> copiers;
   private final LogLimiter limiter;
   private final List<Thread> threads = new ArrayList<>();
+  private final List<WatchService> watches = new CopyOnWriteArrayList<>();
   private volatile boolean isClosed;
 
   /**
@@ -78,6 +82,7 @@ public final class LogRecorder implements AutoCloseable {
   private void follow(List<Path> patterns, Consumer<Path> listener) {
     if (System.getProperty("os.name").equals("Linux")) {
       try (WatchService changes = FileSystems.getDefault().newWatchService()) {
+        watches.add(changes);
         while (!isClosed) {
           for (Path pattern : patterns) {
             register(pattern.toAbsolutePath().getParent(), changes);
@@ -85,7 +90,7 @@ public final class LogRecorder implements AutoCloseable {
           }
           watch(changes, patterns, listener, System.nanoTime() + CHECK_MILLIS * 1_000_000);
         }
-      } catch (IOException | InterruptedException e) {
+      } catch (IOException | InterruptedException | ClosedWatchServiceException _) {
         // A user has only so many inotify instances. Polling is less precise, but needs none.
       }
     }
@@ -163,6 +168,7 @@ public final class LogRecorder implements AutoCloseable {
    */
   public void store(long originNanos) throws IOException, InterruptedException {
     isClosed = true;
+    watches.forEach(IOUtils::closeQuietly); // Ends their waits.
     for (Thread thread : threads) {
       thread.join(STOP_MILLIS);
     }
