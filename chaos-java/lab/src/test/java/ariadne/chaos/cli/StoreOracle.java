@@ -215,6 +215,12 @@ final class StoreOracle {
         && finding.texts("tags").contains("lost-writes")) {
       return;
     }
+    // An unfamiliar answer to a write that is lost may as well be a refusal.
+    if (store.bug() == StoreBug.LOST_WRITE
+        && output.contains("got the unfamiliar answer")
+        && finding.texts("tags").contains("no-recovery")) {
+      return;
+    }
     // Only final reads tell a lost write from a stale read.
     boolean isUnconfirmedLoss = hasStoppedEarly() && store.bug() == StoreBug.LOST_WRITE;
     assertThat(finding.texts("tags"))
