@@ -424,7 +424,8 @@ public final class TargetOptions {
       return client;
     }
     String named = folder.property("client", "");
-    return folder.path() == null ? "http" : named.isEmpty() ? required("client") : named;
+    String chosen = named.isEmpty() && folder.path() != null ? folder.program("client") : named;
+    return chosen.isEmpty() ? "http" : chosen;
   }
 
   private ClientFactory clients(String level, Map<String, String> variables) {

@@ -89,6 +89,13 @@ final class RolesTest {
   }
 
   @Test
+  void aTargetWithoutAClientSpeaksHttp() throws IOException {
+    Files.writeString(folder.resolve("target.properties"), "read=GET /get?key={key}");
+    TestSpec test = resolve();
+    assertThat(test.program().clients().isLightweight()).isTrue();
+  }
+
+  @Test
   void eachRoleHasItsOwnImagePatternAndPlaceInTheOrder() throws IOException {
     declare("image.worker=jobs:1\narguments.worker=-q a\ncrash.db=E\\d\nstart-order=web-ui,n1");
     TestSpec test = resolve();
