@@ -42,8 +42,8 @@
 (defproject ariadne/jepsen-tests "0.9.0"
   :description "Jepsen tests of Ariadne, checked by Knossos, Elle and its own checker"
   :min-lein-version "2.9.0"
-  :dependencies [[org.clojure/clojure "1.12.5"]
-                 [jepsen "0.3.13"]]
+  :dependencies [[org.clojure/clojure "1.12.8"]
+                 [jepsen "0.3.17"]]
   :resource-paths ~ariadne-jars
   :java-cmd ~java-25
   :main jepsen.ariadne.core

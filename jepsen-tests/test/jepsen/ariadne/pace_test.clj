@@ -30,6 +30,12 @@
     (cond-> (assoc op :time (+ time 20000000), :done? true)
       (integer? process) (assoc :type (if available? :ok :fail), :node leader, :id [0 0]))))
 
+(defn- visible-sleep
+  "Jepsen's interpreter tells a generator of its sleeps, and a step waits for that. Jepsen's
+  simulation does not, so a sleep becomes an ordinary operation there."
+  [op]
+  (cond-> op (= :sleep (:type op)) (assoc :type :info, :f :sleep)))
+
 (defn- played
   "The invocations of a simulated test with writes, and the value of its last operation."
   [{:keys [random alarms] :as options}]
@@ -42,6 +48,7 @@
             ops (->> (gen/delay 0.05 (gen/repeat {:f :write}))
                      (gen/nemesis (pace/nemesis-generator pace random))
                      (pace/workload pace {:reads #(assoc % :f :read)})
+                     (gen/map visible-sleep)
                      (#(gen.test/simulate (gen.test/n+nemesis-context 5) %
                                           (fn [_ op] (complete cluster seen op))))
                      (filterv (complement :done?)))]
