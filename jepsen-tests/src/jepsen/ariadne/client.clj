@@ -3,6 +3,15 @@
   (:require [jepsen.ariadne.database :as database]
             [jepsen.client :as client]))
 
+(def ^:private warm-up-reads 5)
+
+(defn warm-up!
+  "Reads until the node answers, at most `warm-up-reads` times. The first TLS connections of a JVM
+  can take seconds, which must not count against the time limit. A node that never answers is left
+  to the checkers."
+  [db]
+  (some (fn [_] (= :ok (:outcome (database/read-key db "warm-up")))) (range warm-up-reads)))
+
 ;; A read that is :hasty? gets one attempt. A read can be stale only if it began after the newer
 ;; write, so the few clients of a paused leader must not all wait for answers to older reads.
 (defrecord Client [run-operation cluster state db hasty-db]
@@ -11,7 +20,7 @@
     (assoc this
            :db       (database/open @cluster node)
            :hasty-db (database/open @cluster node database/attempt-millis)))
-  (setup! [_ _])
+  (setup! [_ _] (warm-up! db))
   (invoke! [_ _ op] (run-operation state (if (:hasty? op) hasty-db db) op))
   ;; Jepsen also calls this before the first setup!.
   (teardown! [_ _])
@@ -26,7 +35,10 @@
 (defrecord BriefClient [client node]
   client/Client
   (open! [this _ node] (assoc this :node node))
-  (setup! [_ _])
+  (setup! [_ test]
+    (let [opened (client/open! client test node)]
+      (try (client/setup! opened test)
+           (finally (client/close! opened test)))))
   (invoke! [_ test op]
     (let [opened (client/open! client test node)]
       (try (client/invoke! opened test op)

@@ -1,6 +1,7 @@
 (ns jepsen.ariadne.client-test
-  (:require [clojure.test :refer [deftest is]]
+  (:require [clojure.test :refer [are deftest is]]
             [jepsen.ariadne.client :as ariadne]
+            [jepsen.ariadne.database :as database]
             [jepsen.client :as client]))
 
 (defrecord Recorder [log node]
@@ -20,3 +21,15 @@
     (is (thrown? clojure.lang.ExceptionInfo (client/invoke! brief {} :breaks)))
     (client/close! brief {})
     (is (= [[:open "n2"] :first [:close "n2"] [:open "n2"] :breaks [:close "n2"]] @log))))
+
+(deftest the-setup-reads-until-the-node-answers-and-gives-up-quietly
+  (let [reads (fn [failures]
+                (let [n (atom 0)
+                      db (reify database/Database
+                           (read-key [_ _] {:outcome (if (< failures (swap! n inc)) :ok :failed)}))]
+                  (client/setup! (assoc (ariadne/client nil nil nil) :db db) {})
+                  @n))]
+    (are [expected failures] (= expected (reads failures))
+      1 0
+      3 2
+      5 100)))
