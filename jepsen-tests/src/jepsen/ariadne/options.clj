@@ -75,6 +75,9 @@
    [nil "--concurrency NUMBER" "Number of clients; 4n means four per node."
     :default  "4n"
     :validate [(partial re-find #"^\d+n?$") "Must be an integer, optionally followed by n."]]
+   [nil "--seed NUMBER" "Seed of Jepsen's random choices. It does not repeat a test."
+    :parse-fn parse-long
+    :validate [some? "Must be an integer"]]
    ;; Jepsen's options, but the inventory has the defaults.
    [nil "--username USER" "Username for logins. Default: the inventory's."]
    [nil "--ssh-private-key FILE" "Path to an SSH identity file. Default: the inventory's."]

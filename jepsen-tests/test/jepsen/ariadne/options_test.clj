@@ -72,6 +72,7 @@
                         "Failed to validate \"--nemesis partition,kil\": Must be one of all,"))
   (is (str/starts-with? (error "--workload" "registers") "Failed to validate \"--workload"))
   (is (str/starts-with? (error "--rate" "fast") "Failed to validate \"--rate fast\""))
+  (is (str/starts-with? (error "--seed" "lucky") "Failed to validate \"--seed lucky\""))
   (is (str/starts-with? (error "--concurrency" "7") "--concurrency 7: must be a multiple of 5"))
   (is (str/starts-with? (error "--nodes" "a,b,a") "a node is named twice"))
   (is (= "--nemesis damage,membership: 3 nodes are too few; a quorum must stay intact"
