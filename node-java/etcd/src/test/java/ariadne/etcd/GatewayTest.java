@@ -142,7 +142,7 @@ class GatewayTest {
                     + "{\"key\":\"YQ==\",\"target\":\"1\",\"result\":null}],\"success\":[]}"))
         .contains("\"succeeded\":true");
     assertThat(node.ask("/v3/kv/range", "{\"key\":\"%%%%\"}"))
-        .startsWith("{\"error\":\"Unrecognized character: %\"");
+        .startsWith("{\"error\":\"Illegal base64 character 25\"");
   }
 
   private static final class Messages implements WebSocket.Listener {
