@@ -119,6 +119,7 @@ final class CommandRun {
             return new String(bytes, StandardCharsets.UTF_8);
           }
         });
+    // A read of a pipe would block the carrier of a virtual thread.
     Thread.ofPlatform().daemon().name("command output").start(text);
     return text;
   }

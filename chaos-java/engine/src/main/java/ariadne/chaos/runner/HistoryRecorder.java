@@ -17,8 +17,8 @@ import java.util.function.LongSupplier;
  * Records the history. An entry gets its index and its time in one atomic step, so both give the
  * same order.
  *
- * <p>No method takes a lock. On a busy machine, hundreds of threads would queue at it for seconds,
- * and the wait would look like the database's latency.
+ * <p>No method takes a lock. On a busy machine, hundreds of virtual threads would queue at it for
+ * seconds, and the wait would look like the database's latency.
  */
 final class HistoryRecorder {
   /** Heap that one entry needs, from here to the report page: about 200 bytes, and a reserve. */

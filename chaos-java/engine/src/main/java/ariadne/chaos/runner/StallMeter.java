@@ -21,8 +21,13 @@ final class StallMeter implements AutoCloseable {
   private final Thread thread;
   private volatile long dueNanos = Long.MAX_VALUE;
 
-  StallMeter(TestClock clock) {
-    this.thread = Thread.ofPlatform().daemon().name("stall meter").unstarted(this::run);
+  /**
+   * @param isVirtual whether to wait with the clients' virtual threads. Code of a user can block
+   *     all of those while it waits for the database, which is no stall of the lab
+   */
+  StallMeter(TestClock clock, boolean isVirtual) {
+    Thread.Builder builder = isVirtual ? Thread.ofVirtual() : Thread.ofPlatform().daemon();
+    this.thread = builder.name("stall meter").unstarted(this::run);
     this.clock = clock;
   }
 

@@ -55,7 +55,7 @@ final class TestRunner {
     NodeProber prober = round.serving().prober();
     supervisor =
         new Supervisor(plan, round.lab(), prober, round.clock(), round::checkAlarm, round::event);
-    stalls = new StallMeter(round.clock());
+    stalls = new StallMeter(round.clock(), !plan.program().hasCostlyClients());
     nemesis =
         new NemesisRecorder(
             plan,

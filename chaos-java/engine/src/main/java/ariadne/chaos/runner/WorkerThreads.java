@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 
 /**
- * The threads of the clients of one round. They are platform threads, which an answer wakes
- * directly. A virtual one would need a poller and a carrier to wake up, which costs more CPU time.
+ * The threads of the clients of one round. They are virtual, so that only a few of them compete
+ * with the nemesis for a core. Platform threads need less CPU time, but on a busy machine they
+ * delay faults by seconds.
  */
 final class WorkerThreads {
   /** Longer than any operation takes, besides the wait for a client that is a program. */
@@ -26,7 +27,7 @@ final class WorkerThreads {
   }
 
   void start(Worker worker) {
-    Thread.Builder builder = Thread.ofPlatform().daemon().name("worker-" + threads.size());
+    Thread.Builder builder = Thread.ofVirtual().name("worker-" + threads.size());
     threads.put(worker, builder.start(worker.withTurns(turns)));
   }
 

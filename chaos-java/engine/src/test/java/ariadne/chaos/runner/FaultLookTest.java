@@ -75,7 +75,7 @@ final class FaultLookTest {
             new HistoryRecorder(() -> nanos),
             journal,
             () -> nanos,
-            new StallMeter(new RoundClock()),
+            new StallMeter(new RoundClock(), false),
             told::add);
   }
 
