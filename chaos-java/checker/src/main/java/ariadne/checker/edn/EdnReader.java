@@ -37,7 +37,7 @@ public final class EdnReader {
   /** So many digits always fit into a long. */
   private static final int LONG_DIGITS = 18;
 
-  private static final int BUFFER_CHARS = 1 << 16;
+  private static final int BUFFER_CHARS = 1 << 13;
   private static final int EOF = -1;
 
   private final Reader in;
