@@ -18,7 +18,7 @@ final class ClusterPlacesTest {
               try {
                 places.begin();
               } catch (InterruptedException e) {
-                // It is no longer needed.
+                // An interrupt ends the wait for a place.
               }
             });
     while (test.getState() != Thread.State.WAITING) {
