@@ -19,6 +19,12 @@ import java.util.concurrent.ThreadLocalRandom;
  * is their number: a busy lab needs as many as a quiet one, and more time.
  */
 public final class SnapshotNode {
+  /**
+   * Calibration sends about 20 writes. If a snapshot held only a few more, the clients might
+   * overwrite them all before they read one, and then nothing would show their loss.
+   */
+  private static final int MIN_WRITES = 100;
+
   private final Map<String, String> values = new TreeMap<>();
   private final Path snapshot;
   private final RandomAccessFile log;
@@ -44,8 +50,7 @@ public final class SnapshotNode {
     server.createContext("/", node::answer);
     server.start();
     if (!Files.exists(node.snapshot)) {
-      node.awaitWrites(20);
-      Thread.sleep(ThreadLocalRandom.current().nextLong(5_000));
+      node.awaitWrites(MIN_WRITES + ThreadLocalRandom.current().nextInt(40));
       node.makeSnapshot(Integer.parseInt(args[0]));
     }
   }
