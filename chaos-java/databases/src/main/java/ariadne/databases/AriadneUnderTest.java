@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -131,7 +132,7 @@ public final class AriadneUnderTest implements ClusterUnderTest {
    * they do neither.
    */
   @Override
-  public List<NodeState> awaitSameState() throws InterruptedException {
+  public List<NodeState> awaitSameState(BooleanSupplier isCancelled) throws InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SETTLE_SECONDS);
     List<NodeState> states = new ArrayList<>();
     while (System.nanoTime() - deadline < 0) {
@@ -146,6 +147,8 @@ public final class AriadneUnderTest implements ClusterUnderTest {
               && states.stream().anyMatch(NodeState::leading);
       if (sameHeight || alarm().isPresent()) {
         return states;
+      } else if (isCancelled.getAsBoolean()) {
+        return List.of();
       }
       TimeUnit.MILLISECONDS.sleep(250);
     }
@@ -159,8 +162,8 @@ public final class AriadneUnderTest implements ClusterUnderTest {
   }
 
   @Override
-  public void finishReplacements() {
-    replacer.finish();
+  public void finishReplacements(BooleanSupplier isCancelled) {
+    replacer.finish(isCancelled);
   }
 
   @Override

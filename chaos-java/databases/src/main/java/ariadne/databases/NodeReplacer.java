@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -60,19 +61,26 @@ final class NodeReplacer {
   }
 
   /**
-   * Waits until all replacements are complete.
+   * Waits until all replacements are complete, or abandons them once the wait is cancelled.
    *
    * @throws LabException if a node could not be replaced
    */
-  void finish() {
+  void finish(BooleanSupplier isCancelled) {
     executor.shutdown();
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     try {
-      if (!executor.awaitTermination(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-        executor.shutdownNow();
-        failure = "a node was not replaced within " + TIMEOUT_SECONDS + " s";
+      while (!executor.awaitTermination(RETRY_MILLIS, TimeUnit.MILLISECONDS)) {
+        if (isCancelled.getAsBoolean()) {
+          return;
+        } else if (System.nanoTime() - deadline > 0) {
+          failure = "a node was not replaced within " + TIMEOUT_SECONDS + " s";
+          break;
+        }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } finally {
+      executor.shutdownNow();
     }
     if (!failure.isEmpty() && lab.exits().isEmpty()) {
       throw new LabException(failure);

@@ -18,10 +18,13 @@ public final class FinalAgreement {
 
   private static final long MOST_NANOS = 4 * QUIET_NANOS;
 
+  /** A node that does not answer may still be recovering, and would then lag behind the others. */
+  private static final Object NO_ANSWER = new Object();
+
   private FinalAgreement() {}
 
   /**
-   * Returns when all nodes that answer tell the same, or differ for good.
+   * Returns when all nodes give the same answer, or their answers have stopped changing.
    *
    * @param clients one of each node
    * @param pause waits before they are asked again
@@ -32,7 +35,7 @@ public final class FinalAgreement {
     long beginNanos = clock.getAsLong();
     long changedNanos = beginNanos;
     Set<Object> answers = answers(workload, clients, clock);
-    while (answers.size() > 1
+    while ((answers.size() > 1 || answers.contains(NO_ANSWER))
         && clock.getAsLong() - changedNanos < QUIET_NANOS
         && clock.getAsLong() - beginNanos < MOST_NANOS) {
       pause.run();
@@ -48,10 +51,8 @@ public final class FinalAgreement {
     for (Database client : clients) {
       Op read = workload.finalReads(0, clock.getAsLong()).getFirst();
       Op answer = workload.execute(read, client, clock);
-      if (answer.type() == OpType.OK) {
-        answers.add(
-            answer.value() instanceof Collection<?> all ? new HashSet<>(all) : answer.value());
-      }
+      Object value = answer.type() == OpType.OK ? answer.value() : NO_ANSWER;
+      answers.add(value instanceof Collection<?> all ? new HashSet<>(all) : value);
     }
     return answers;
   }

@@ -54,14 +54,21 @@ final class FinalAgreementTest {
   }
 
   @Test
-  void whoDoesNotAnswerSaysNothing() throws Exception {
-    Database silent =
-        new ScriptedDatabase() {
-          @Override
-          public Reply call(String function, String key, String value) {
-            return new Reply(ReplyStatus.FAILED, null, "no answer");
-          }
-        };
-    assertThat(secondsUntilAgreed(node(3), silent)).isZero();
+  void aNodeThatStillRecoversGetsTheSameTime() throws Exception {
+    assertThat(secondsUntilAgreed(complete, silentUntil(2))).isEqualTo(3);
+    assertThat(secondsUntilAgreed(silentUntil(2), silentUntil(5))).isEqualTo(5);
+    assertThat(secondsUntilAgreed(complete, silentUntil(999))).isEqualTo(15);
+  }
+
+  private Database silentUntil(long second) {
+    Database recovered = node(3);
+    return new ScriptedDatabase() {
+      @Override
+      public Reply call(String function, String key, String value) throws InterruptedException {
+        return time.get() < second * SECOND
+            ? new Reply(ReplyStatus.FAILED, null, "no answer")
+            : recovered.call(function, key, value);
+      }
+    };
   }
 }

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -125,8 +126,11 @@ public interface ClusterUnderTest extends AutoCloseable {
     return List.of();
   }
 
-  /** After the last fault: waits until all nodes have the same data, if they can tell. */
-  default List<NodeState> awaitSameState() throws InterruptedException {
+  /**
+   * After the last fault: waits until all nodes have the same data, if they can tell. A cancelled
+   * wait returns no states.
+   */
+  default List<NodeState> awaitSameState(BooleanSupplier isCancelled) throws InterruptedException {
     return List.of();
   }
 
@@ -143,8 +147,8 @@ public interface ClusterUnderTest extends AutoCloseable {
     throw new IllegalStateException("this database can't replace " + node);
   }
 
-  /** Waits until all replacements are complete. */
-  default void finishReplacements() {}
+  /** Waits until all replacements are complete, or abandons them once the wait is cancelled. */
+  default void finishReplacements(BooleanSupplier isCancelled) {}
 
   /** The logs of the nodes, if they are chains that the checker can read. */
   default List<NodeChain> chains() {

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /** A program for Maelstrom, as the lab tests it. Client i asks node i mod n, as there. */
@@ -117,7 +118,7 @@ final class MaelstromCluster implements ClusterUnderTest {
 
   /** {@inheritDoc} Programs may need some seconds after a partition. */
   @Override
-  public List<NodeState> awaitSameState() throws InterruptedException {
+  public List<NodeState> awaitSameState(BooleanSupplier isCancelled) throws InterruptedException {
     eventListener.accept(lab.network().traffic(System.nanoTime() - startNanos));
     lab.silentNodes().forEach(lab::problem);
     long last = System.nanoTime() + MOST_RECOVERY_NANOS;
@@ -129,6 +130,9 @@ final class MaelstromCluster implements ClusterUnderTest {
               .recording(RequestPurpose.COMPARISON, connect(newClient(), node))) {
         Long known = acknowledged.incomplete(client);
         while (known != null && lab.isRunning(node) && System.nanoTime() - deadline < 0) {
+          if (isCancelled.getAsBoolean()) {
+            return List.of();
+          }
           TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
           Long now = acknowledged.incomplete(client);
           if (now != null && now > known) {

@@ -213,7 +213,8 @@ final class NodeOperator {
     }
     eventListener.accept("no node is available; running recover");
     String first = lab.roles().clientNodes().getFirst();
-    if (!await(plan.startSeconds(), () -> run("recover", "", first))) {
+    if (!await(
+        plan.startSeconds(), () -> serving.prober().isCancelled() || run("recover", "", first))) {
       eventListener.accept("recover keeps failing; see " + log("recover", first));
     }
   }

@@ -80,7 +80,7 @@ final class TestRunner {
         new RoundPhase("workload", () -> true, workload::run),
         // The user's machines must be left in working order in any case.
         new RoundPhase("start", () -> goesOn() || isRemote, supervisor::startAll),
-        new RoundPhase("replacements", () -> goesOn() || isRemote, cluster::finishReplacements),
+        new RoundPhase("replacements", () -> goesOn() || isRemote, this::finishReplacements),
         new RoundPhase("recovery", this::mayProbe, recovery::awaitNodes),
         new RoundPhase("rotation", this::mayIsolate, recovery::rotateLeaders),
         // This replaces the wait for recovery, also if Ctrl-C has cut that short.
@@ -206,12 +206,21 @@ final class TestRunner {
     writer.begin(journal, round.recorder(), observer::poll);
   }
 
+  /** The waits before the final reads end only if Ctrl-C has also cancelled those reads. */
+  private boolean areWaitsCancelled() {
+    return !round.recorder().takesFinalReads();
+  }
+
+  private void finishReplacements() {
+    cluster.finishReplacements(() -> areWaitsCancelled() && !plan.hosts().isRemote());
+  }
+
   private void awaitSameState() throws InterruptedException {
     if (plan.nodes() > 1) {
       round.output().status("waiting until all nodes have the same data");
     }
     try {
-      journal.addAll(cluster.awaitSameState());
+      journal.addAll(cluster.awaitSameState(this::areWaitsCancelled));
     } finally {
       var _ = round.checkAlarm();
     }

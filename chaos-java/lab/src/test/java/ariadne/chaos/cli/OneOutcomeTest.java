@@ -129,6 +129,17 @@ final class OneOutcomeTest {
     assertThat(analyze(place.resolve("store/latest"))).isEqualTo(2);
   }
 
+  @Test
+  void anInterruptLeavesMessagesTheirTimeToArrive() throws Exception {
+    Files.copy(Path.of("src/test/python/gossip_client.py"), place.resolve("client"));
+    startPlain("test --nodes=2 --nemesis=none --workload=broadcast --client=./client");
+    Path messages = place.resolve("busy");
+    signalWhen("INT", () -> Files.exists(messages) && Files.readAllLines(messages).size() > 50);
+
+    assertThat(process.waitFor()).as(read("terminal")).isZero();
+    assertThat(read("terminal")).contains("ended early");
+  }
+
   @ParameterizedTest
   @CsvSource({"INT, 2, interrupted", "TERM, 143, signal ended the run"})
   void aCancelledTestDoesNotPass(String signal, int exitCode, String reason) throws Exception {
