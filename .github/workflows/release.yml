@@ -18,6 +18,9 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - name: Check that the tag names the version
         run: test "$(./ariadne --version)" = "ariadne ${GITHUB_REF_NAME#v}"
       - name: Build and check the archive
