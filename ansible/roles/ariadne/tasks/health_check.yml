@@ -4,6 +4,9 @@
 - name: Inspect the machine
   ansible.builtin.import_tasks: inspect.yml
 
+- name: Install the packages, since this release may need a newer Java
+  ansible.builtin.import_tasks: packages.yml
+
 - name: Build the default archives
   ansible.builtin.import_tasks: build.yml
 

@@ -15,13 +15,8 @@
   ansible.builtin.import_tasks: build.yml
   when: inventory_hostname == ansible_play_hosts_all[0]
 
-# Some machines have all packages, but no network.
-- name: Install the missing packages
-  ansible.builtin.apt:
-    name: "{{ ariadne_machine.missing_packages }}"
-    update_cache: true
-    install_recommends: false
-  when: ariadne_machine.missing_packages | length > 0
+- name: Install the packages
+  ansible.builtin.import_tasks: packages.yml
 
 - name: Create the user and the directories
   ansible.builtin.raw: bash -c {{ lookup('ansible.builtin.file', 'prepare') | quote }}
