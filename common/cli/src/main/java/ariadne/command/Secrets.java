@@ -192,10 +192,7 @@ public final class Secrets {
       String text, List<SecretPlace> places, SecretSyntax syntax) {
     BitSet secret = new BitSet();
     places.forEach(it -> secret.set(it.start(), it.end()));
-    (syntax == SecretSyntax.HEADER ? REFERENCE : PLACEHOLDER)
-        .matcher(text)
-        .results()
-        .forEach(it -> secret.clear(it.start(), it.end()));
+    PLACEHOLDER.matcher(text).results().forEach(it -> secret.clear(it.start(), it.end()));
     List<SecretPlace> joined = new ArrayList<>();
     for (int at = secret.nextSetBit(0); at >= 0; at = secret.nextSetBit(secret.nextClearBit(at))) {
       int start = at;

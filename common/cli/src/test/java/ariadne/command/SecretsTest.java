@@ -117,6 +117,27 @@ class SecretsTest {
     assertThat(Secrets.mask("bad t0ken, p@ss")).isEqualTo("bad ***, ***");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "X-Client-ID: {lab:client}",
+        "X-Id: {lab:client}-{lab:seq}",
+        "If-Match: {version}"
+      })
+  void aHeaderThatTheLabFillsInNeedsNoVariable(String header) {
+    assertThat(Secrets.hide("header", header)).isEqualTo(header);
+  }
+
+  @Test
+  void theTextBesideAPlaceholderOfAHeaderIsHidden() {
+    String header = "X-Ticket: hunter2{lab:seq}w9x8y7";
+    String hidden = Secrets.hide("header", header);
+    assertThat(hidden)
+        .doesNotContain("hunter2", "w9x8y7")
+        .isEqualTo(Secrets.hide("header", hidden));
+    assertThat(Secrets.reveal(hidden)).isEqualTo(header);
+  }
+
   @Test
   void aStoredTestAsksForItsSecret() {
     assertThatThrownBy(() -> Secrets.reveal("${ARIADNE_SECRET_OF_NOBODY}"))
