@@ -25,21 +25,25 @@
 
 (defn- systemctl [& args] (remote/as-root (str/join " " (cons "systemctl" (map name args)))))
 
-(defn- write-config!
+(def ^:private next-config (str deployment/config ".new"))
+
+(defn- write-next-config! [test id]
+  (let [deployed (c/exec :cat deployment/deployed-config)]
+    (c/su (cu/write-file! (deployment/test-config deployed test id) next-config)
+          (c/exec :chmod "644" next-config))))
+
+(defn- switch-config!
   "Replaces the config atomically, because the node may start at any time."
-  [test id]
-  (let [deployed (c/exec :cat deployment/deployed-config)
-        new (str deployment/config ".new")]
-    (c/su (cu/write-file! (deployment/test-config deployed test id) new)
-          (c/exec :chmod "644" new)
-          (c/exec :mv :-f new deployment/config))))
+  []
+  (c/su (c/exec :mv :-f next-config deployment/config)))
 
 (defn- install-test-node!
   "Makes the unit run the node of the test, without any data. The config and the drop-in come first,
   because they tell the script end-test what to undo."
   [test secret]
   (let [own-secret (str (deployment/node-directory test) "/cluster.secret")]
-    (write-config! test nil)
+    (write-next-config! test nil)
+    (switch-config!)
     (c/su (doseq [[file text] [[deployment/drop-in-file
                                 (deployment/drop-in (c/exec :cat deployment/unit-file))]
                                [deployment/backup-drop-in-file deployment/backup-drop-in]]]
@@ -58,8 +62,8 @@
                            " data; see systemctl cat " unit)
                       {})))))
 
-(defn- format! []
-  (c/su (c/exec :sudo :-u :ariadne program :format :--config deployment/config)))
+(defn- format! [config]
+  (c/su (c/exec :sudo :-u :ariadne program :format :--config config)))
 
 (defn- signal!
   "Sends a signal to the main process only. Containers on one host may share a control group, and
@@ -120,7 +124,7 @@
     (stop!)
     (begin-exits!)
     (when (:clock faults) (clock/prepare!))
-    (format!)
+    (format! deployment/config)
     (when (:lab-disk? test) (disk/sync!))
     (when (= node (jepsen/primary test))
       (reset! cluster (database/cluster-of (c/exec :cat deployment/config) (:client-file test))))
@@ -165,9 +169,11 @@
 
 (defn replace-node!
   "Restarts a node with an empty directory, as a new member `id`. The old process uses the old
-  directory until it is killed."
+  directory until it is killed. The new directory is formatted before the config names it, since a
+  process that another fault has just started would otherwise exit."
   [db test node id]
-  (write-config! test id)
-  (format!)
+  (write-next-config! test id)
+  (format! next-config)
+  (switch-config!)
   (db/kill! db test node)
   (db/start! db test node))
