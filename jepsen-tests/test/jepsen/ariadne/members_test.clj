@@ -1,6 +1,10 @@
 (ns jepsen.ariadne.members-test
   (:require [clojure.test :refer [deftest is testing]]
+            [jepsen.ariadne.db :as db]
             [jepsen.ariadne.members :as members]
+            [jepsen.control :as c]
+            [jepsen.control.util :as cu]
+            [jepsen.db :as jepsen-db]
             [jepsen.nemesis :as nemesis]))
 
 (def nodes ["n1" "n2" "n3"])
@@ -53,3 +57,13 @@
           (is (:not-done (invoke operator :restore-members)))
           (is (= #{1}
                  (:confirmed-changes (nemesis/invoke! operator {} {:f :restore-members})))))))))
+
+(deftest a-new-directory-is-formatted-before-the-config-names-it
+  (let [steps (atom [])
+        node  (reify jepsen-db/Kill
+                (kill! [_ _ _] (swap! steps conj :kill))
+                (start! [_ _ _] (swap! steps conj :start)))]
+    (with-redefs [c/exec         (fn [& words] (swap! steps into (filter #{:format :mv} words)) "")
+                  cu/write-file! (constantly nil)]
+      (db/replace-node! node {:nodes nodes} "n2" 7))
+    (is (= [:format :mv :kill :start] @steps))))
