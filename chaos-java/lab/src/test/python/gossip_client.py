@@ -12,7 +12,7 @@ DELAY_SECONDS = 3
 node, path = os.environ["LAB_ADDRESS"], os.environ["BUSY"]
 
 
-def messages(key):
+def messages(key: str) -> list[str]:
     with open(path, "a+") as log:
         log.seek(0)
         sent = [json.loads(line) for line in log if line.endswith("\n")]
@@ -20,7 +20,7 @@ def messages(key):
             if its_key == key and (origin == node or due < time.monotonic())]
 
 
-def answer(op):
+def answer(op: dict[str, str]) -> dict[str, object]:
     if op["f"] == "messages":
         return {"ok": messages(op["key"])}
     if op["f"] != "broadcast":
