@@ -2,6 +2,7 @@ package ariadne.chaos.workload;
 
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -18,41 +19,51 @@ public final class FinalAgreement {
 
   private static final long MOST_NANOS = 4 * QUIET_NANOS;
 
-  /** A node that does not answer may still be recovering, and would then lag behind the others. */
-  private static final Object NO_ANSWER = new Object();
-
   private FinalAgreement() {}
 
   /**
-   * Returns when all nodes give the same answer, or their answers have stopped changing.
+   * Returns when the nodes that answer agree, when their answers have stopped changing, or after
+   * {@link #MOST_NANOS}.
    *
    * @param clients one of each node
+   * @param recoveryNanos how long to wait beforehand for nodes that do not answer yet
    * @param pause waits before they are asked again
    */
   public static void await(
-      Workload workload, List<Database> clients, LongSupplier clock, Runnable pause)
+      Workload workload,
+      List<Database> clients,
+      long recoveryNanos,
+      LongSupplier clock,
+      Runnable pause)
       throws InterruptedException {
+    long recoveredNanos = clock.getAsLong() + recoveryNanos;
+    while (clock.getAsLong() < recoveredNanos
+        && answers(workload, clients, clock).size() < clients.size()) {
+      pause.run();
+    }
     long beginNanos = clock.getAsLong();
     long changedNanos = beginNanos;
-    Set<Object> answers = answers(workload, clients, clock);
-    while ((answers.size() > 1 || answers.contains(NO_ANSWER))
+    Set<Object> answers = new HashSet<>(answers(workload, clients, clock));
+    while (answers.size() > 1
         && clock.getAsLong() - changedNanos < QUIET_NANOS
         && clock.getAsLong() - beginNanos < MOST_NANOS) {
       pause.run();
-      Set<Object> now = answers(workload, clients, clock);
+      Set<Object> now = new HashSet<>(answers(workload, clients, clock));
       changedNanos = now.equals(answers) ? changedNanos : clock.getAsLong();
       answers = now;
     }
   }
 
-  private static Set<Object> answers(Workload workload, List<Database> clients, LongSupplier clock)
+  private static List<Object> answers(Workload workload, List<Database> clients, LongSupplier clock)
       throws InterruptedException {
-    Set<Object> answers = new HashSet<>();
+    List<Object> answers = new ArrayList<>();
     for (Database client : clients) {
       Op read = workload.finalReads(0, clock.getAsLong()).getFirst();
       Op answer = workload.execute(read, client, clock);
-      Object value = answer.type() == OpType.OK ? answer.value() : NO_ANSWER;
-      answers.add(value instanceof Collection<?> all ? new HashSet<>(all) : value);
+      if (answer.type() == OpType.OK) {
+        answers.add(
+            answer.value() instanceof Collection<?> all ? new HashSet<>(all) : answer.value());
+      }
     }
     return answers;
   }

@@ -12,6 +12,7 @@ final class FinalAgreementTest {
   private static final long SECOND = 1_000_000_000L;
 
   private final AtomicLong time = new AtomicLong();
+  private long recoveryNanos;
 
   private final Database complete =
       new ScriptedDatabase() {
@@ -38,7 +39,8 @@ final class FinalAgreementTest {
   private long secondsUntilAgreed(Database... nodes) throws InterruptedException {
     time.set(0);
     Workload broadcast = Workloads.named("broadcast", 3);
-    FinalAgreement.await(broadcast, List.of(nodes), time::get, () -> time.addAndGet(SECOND / 2));
+    FinalAgreement.await(
+        broadcast, List.of(nodes), recoveryNanos, time::get, () -> time.addAndGet(SECOND / 2));
     return time.get() / SECOND;
   }
 
@@ -54,10 +56,12 @@ final class FinalAgreementTest {
   }
 
   @Test
-  void aNodeThatStillRecoversGetsTheSameTime() throws Exception {
+  void aNodeThatDoesNotAnswerIsAwaitedOnlyWhileItMayRecover() throws Exception {
+    assertThat(secondsUntilAgreed(complete, silentUntil(999))).isZero();
+    recoveryNanos = 60 * SECOND;
     assertThat(secondsUntilAgreed(complete, silentUntil(2))).isEqualTo(3);
-    assertThat(secondsUntilAgreed(silentUntil(2), silentUntil(5))).isEqualTo(5);
-    assertThat(secondsUntilAgreed(complete, silentUntil(999))).isEqualTo(15);
+    assertThat(secondsUntilAgreed(silentUntil(2), silentUntil(40))).isEqualTo(40);
+    assertThat(secondsUntilAgreed(complete, silentUntil(999))).isEqualTo(60);
   }
 
   private Database silentUntil(long second) {

@@ -26,6 +26,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -204,7 +205,7 @@ final class NodeOperator {
   }
 
   /** Runs {@code recover}, if it is declared and no node becomes available by itself. */
-  void recoverFromOutage() throws InterruptedException {
+  void recoverFromOutage(BooleanSupplier isCancelled) throws InterruptedException {
     if (folder.declaredProgram("recover").isEmpty()
         || await(
             OUTAGE_SECONDS,
@@ -214,7 +215,7 @@ final class NodeOperator {
     eventListener.accept("no node is available; running recover");
     String first = lab.roles().clientNodes().getFirst();
     if (!await(
-        plan.startSeconds(), () -> serving.prober().isCancelled() || run("recover", "", first))) {
+        plan.startSeconds(), () -> isCancelled.getAsBoolean() || run("recover", "", first))) {
       eventListener.accept("recover keeps failing; see " + log("recover", first));
     }
   }

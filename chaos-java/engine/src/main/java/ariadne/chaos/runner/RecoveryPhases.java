@@ -29,7 +29,7 @@ record RecoveryPhases(
   void awaitNodes() throws InterruptedException {
     if (!nemesis.injected().isEmpty()) {
       round.output().status("waiting until each node has recovered");
-      operator.recoverFromOutage();
+      operator.recoverFromOutage(round::areWaitsCancelled);
     }
     var _ = supervisor.awaitRecovery(watch(List.of()));
   }

@@ -92,6 +92,11 @@ record RunningRound(
     return serving.prober().isCancelled();
   }
 
+  /** The waits before the final reads end only if Ctrl-C has also cancelled those reads. */
+  boolean areWaitsCancelled() {
+    return !recorder.takesFinalReads();
+  }
+
   /** After Ctrl-C nobody waits, and a lab that has failed may have kept the nodes down. */
   boolean mayProbe() {
     return !isInterrupted() && !journal.has(LabFailure.class);

@@ -206,13 +206,8 @@ final class TestRunner {
     writer.begin(journal, round.recorder(), observer::poll);
   }
 
-  /** The waits before the final reads end only if Ctrl-C has also cancelled those reads. */
-  private boolean areWaitsCancelled() {
-    return !round.recorder().takesFinalReads();
-  }
-
   private void finishReplacements() {
-    cluster.finishReplacements(() -> areWaitsCancelled() && !plan.hosts().isRemote());
+    cluster.finishReplacements(() -> round.areWaitsCancelled() && !plan.hosts().isRemote());
   }
 
   private void awaitSameState() throws InterruptedException {
@@ -220,7 +215,7 @@ final class TestRunner {
       round.output().status("waiting until all nodes have the same data");
     }
     try {
-      journal.addAll(cluster.awaitSameState(this::areWaitsCancelled));
+      journal.addAll(cluster.awaitSameState(round::areWaitsCancelled));
     } finally {
       var _ = round.checkAlarm();
     }
@@ -229,7 +224,7 @@ final class TestRunner {
   private void finalReads() throws InterruptedException {
     List<String> all = round.serving().clientNodes();
     List<String> nodes = all.stream().filter(recovery.readableNodes()).toList();
-    FinalReadPhase reads = round.reads().run(all, nodes::contains, !round.isInterrupted());
+    FinalReadPhase reads = round.reads().run(all, nodes::contains, round.isInterrupted());
     // An incomplete set of final reads proves no loss.
     journal.add(round.recorder().takesFinalReads() ? reads : FinalReadPhase.SKIPPED);
     if (round.serving().hasLocalReads()

@@ -67,7 +67,7 @@ final class LosableOperationsTest {
   }
 
   @Test
-  void aCompareAndSetIsGivenUpIfItMayHaveMetALosableValue() {
+  void aCompareAndSetIsGivenUpIfItMayHaveSeenALosableValue() {
     UnaryOperator<Op> mismatch = it -> it.fail(null, POWER_OFF + 1);
     assertThat(isGivenUp(POWER_OFF, "cas", List.of(5L, 6L), mismatch)).isFalse();
     succeeds(90, "write", 1L);
