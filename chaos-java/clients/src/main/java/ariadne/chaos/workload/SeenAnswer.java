@@ -35,6 +35,9 @@ public record SeenAnswer(
       Pattern.compile(
           "(?i)\\b(err|error|timeout|timed out|unavailable|busy|leader|quorum|try again)\\b");
 
+  /** A shape begins with its status. */
+  private static final Pattern ERROR_STATUS = Pattern.compile("exit [1-9]|HTTP [3-5]");
+
   public SeenAnswer {
     shape = Secrets.mask(shape);
     example = Secrets.mask(example);
@@ -84,6 +87,11 @@ public record SeenAnswer(
    */
   public boolean hasOptions() {
     return !shape.startsWith(RedisAnswers.SHAPE_PREFIX);
+  }
+
+  /** Whether the status or the words of this answer are those of a failure. */
+  public boolean looksLikeError() {
+    return ERROR_STATUS.matcher(shape).lookingAt() || ERROR_WORD.matcher(example).find();
   }
 
   public boolean isOfRead() {

@@ -4,6 +4,7 @@ import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.RecordedRequest;
 import ariadne.chaos.evidence.RequestPurpose;
 import ariadne.chaos.service.RequestLog;
+import ariadne.chaos.workload.SeenAnswer;
 import ariadne.chaos.workload.SeenAnswer.AnswerMeaning;
 import ariadne.checker.history.ReplyOutcome;
 import java.util.ArrayList;
@@ -38,6 +39,9 @@ final class Absences {
 
   /** By their start: the end of each clear answer. */
   private final NavigableMap<Long, Long> clearAnswers = new TreeMap<>();
+
+  /** Missing reads whose answer could be any failure. */
+  private final List<AnsweredCall> likeErrors = new ArrayList<>();
 
   /** Missing reads after which their node failed an update before it served anything. */
   private final List<AnsweredCall> beforeFailure = new ArrayList<>();
@@ -102,6 +106,7 @@ final class Absences {
       if (call.means(AnswerMeaning.ABSENT)) {
         if (call.completion().outcome() == ReplyOutcome.DONE && !storedBefore(call).isEmpty()) {
           missing.add(call);
+          call.answer().filter(SeenAnswer::looksLikeError).ifPresent(_ -> likeErrors.add(call));
         }
       } else if (isClear.test(call)) {
         addOfWorkingNode(missing, works);
@@ -147,6 +152,13 @@ final class Absences {
   /** The missing reads of nodes that did not work. Their answer may be how such a node fails. */
   List<AnsweredCall> witnesses() {
     return beforeFailure;
+  }
+
+  /**
+   * The missing reads that look like errors. A node may fail briefly, without an update to show it.
+   */
+  List<AnsweredCall> likeErrors() {
+    return likeErrors;
   }
 
   /** The missing reads that may still become witnesses if the history goes on. */

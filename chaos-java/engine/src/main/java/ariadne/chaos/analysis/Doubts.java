@@ -47,6 +47,7 @@ public final class Doubts {
     doubtDeadNodes(runs);
     absences = new Absences(calls, runs, probes, this::isClear);
     absences.witnesses().forEach(this::doubtAbsence);
+    absences.likeErrors().forEach(it -> doubtAbsence(it, "it looks like an error"));
   }
 
   private static List<Op> withErrors(List<Op> ops, AnswerRules rules) {
@@ -84,9 +85,12 @@ public final class Doubts {
   }
 
   private void doubtAbsence(AnsweredCall read) {
+    doubtAbsence(read, read.node() + " gave it for a written key while it failed updates");
+  }
+
+  private void doubtAbsence(AnsweredCall read, String objection) {
     SeenAnswer row = read.answer().orElseThrow();
     if (row.evidence() == AnswerEvidence.CALIBRATED) {
-      String objection = read.node() + " gave it for a written key while it failed updates";
       String doubt = AnswerRules.assumption(row, objection, AnswerRules.CLIENT_REMEDY);
       if (doubts.putIfAbsent(row, doubt) == null) {
         // The delete of an absent key may get the same answer, and count as a success.

@@ -136,6 +136,35 @@ final class DoubtsTest {
     assertThat(verdict()).isEqualTo("proved");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "exit 1 Internal Server Error, CALIBRATED, looks like an error",
+    "exit 2, CALIBRATED, looks like an error",
+    "HTTP 500, CALIBRATED, looks like an error",
+    "HTTP 400 bad request, CALIBRATED, looks like an error",
+    "HTTP 200 error, CALIBRATED, looks like an error",
+    "HTTP 200 null, CALIBRATED, proved",
+    "HTTP 500 error: key not found, STATED, proved"
+  })
+  void aBriefAbsenceThatLooksLikeAnErrorProvesNothing(
+      String text, AnswerEvidence evidence, String verdict) {
+    write("n1", 1, 5);
+    read("n1", 1, null, row("read", text, AnswerMeaning.ABSENT, evidence));
+    read("n1", 1, 5);
+    assertThat(verdict()).contains(verdict);
+  }
+
+  @Test
+  void aLastingAbsenceThatLooksLikeAnErrorIsALoss() {
+    int absent = row("read", "HTTP 500", AnswerMeaning.ABSENT, AnswerEvidence.CALIBRATED);
+    write("n1", 1, 5);
+    probe("n1", ReplyOutcome.DONE);
+    readsLast = true;
+    read("n1", 1, null, absent);
+    read("n1", 1, null, absent);
+    assertThat(verdict()).isEqualTo("proved");
+  }
+
   @Test
   void anAbsenceThatACommandGivesWithoutANodeProvesNothing() {
     write("n1", 1, 5);
@@ -185,7 +214,7 @@ final class DoubtsTest {
   })
   void aNodeThatFailsUpdatesIsAWitness(AnswerEvidence evidence, String failing, String verdict) {
     write("n1", 1, 5);
-    read("n2", 1, null, row("read", "HTTP 500", AnswerMeaning.ABSENT, evidence));
+    read("n2", 1, null, row("read", "HTTP 200", AnswerMeaning.ABSENT, evidence));
     failWrite(failing, 2);
     assertThat(verdict()).contains(verdict);
   }
