@@ -13,6 +13,7 @@ import ariadne.chaos.verdict.FindingType.FindingKind;
 import ariadne.chaos.verdict.Standing;
 import ariadne.faults.FaultKind;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -84,25 +85,42 @@ final class CoverageObstacles {
 
   /** Empty if the round injected no fault of this kind. */
   private Optional<String> whyIdle(FaultKind kind) {
-    String advice = FindingText.capitalized(EffectRule.of(kind).advice());
     return injected().stream()
         .filter(fault -> fault.kind().equals(kind.label()))
-        .findFirst()
-        .map(it -> "no %s fault took effect (%s). %s".formatted(it.kind(), it.notReal(), advice));
+        .min(Comparator.comparing(this::foundItsNodesDown))
+        .map(it -> {
+          String advice =
+              foundItsNodesDown(it)
+                  ? adviceForMoreFaults()
+                  : FindingText.capitalized(EffectRule.of(kind).advice());
+          return "no %s fault took effect (%s). %s".formatted(it.kind(), it.notReal(), advice);
+        });
+  }
+
+  /** Whether other faults held all its nodes down, so that it says nothing about the store. */
+  private boolean foundItsNodesDown(FaultRecord fault) {
+    List<String> down =
+        injected().stream()
+            .filter(it -> it.notReal().isEmpty())
+            .filter(
+                it -> it.startNanos() <= fault.startNanos() && fault.startNanos() < it.endNanos())
+            .flatMap(it -> it.nodes().stream())
+            .toList();
+    return !fault.lanes().isEmpty() && down.containsAll(fault.lanes());
   }
 
   private String notInjected(List<String> kinds) {
-    String advice;
+    String faults = kinds.isEmpty() ? "fault" : String.join(" or ", kinds) + " fault";
+    return "no %s was injected in %s. %s".formatted(faults, duration(), adviceForMoreFaults());
+  }
+
+  private String adviceForMoreFaults() {
     if (!test.plan().schedule().isEmpty()) {
-      advice = "Correct the lines of the schedule that the lab skipped, or raise --time-limit";
-    } else if (total.faults().isEmpty()) {
-      advice = "Raise --time-limit, or ask for no faults with --nemesis none";
-    } else {
-      advice = "Raise --time-limit, or name fewer kinds in --nemesis";
+      return "Correct the lines of the schedule that had no effect, or raise --time-limit";
     }
-    return "no %s was injected in %s. %s"
-        .formatted(
-            kinds.isEmpty() ? "fault" : String.join(" or ", kinds) + " fault", duration(), advice);
+    return total.faults().isEmpty()
+        ? "Raise --time-limit, or ask for no faults with --nemesis none"
+        : "Raise --time-limit, or name fewer kinds in --nemesis";
   }
 
   private String duration() {

@@ -210,12 +210,13 @@ final class NemesisRecorder implements NemesisListener {
 
   private static FaultSchedule drawn(
       TestSpec plan, long seed, FaultPace pace, List<String> nodes, long durationMillis) {
-    var choices =
-        plan.choices().stream()
-            .map(it -> plan.sparesMajority() ? it.sparingMajority() : it)
-            .toList();
     return FaultSchedule.of(
-        seed, pace, choices, plan.faultTiming(), plan.contract().roles(nodes), durationMillis);
+        seed,
+        pace,
+        plan.limits(),
+        plan.faultTiming(),
+        plan.contract().roles(nodes),
+        durationMillis);
   }
 
   private static FaultSchedule written(String file, long durationMillis, List<String> nodes) {

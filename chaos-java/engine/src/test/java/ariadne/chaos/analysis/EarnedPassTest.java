@@ -111,6 +111,21 @@ final class EarnedPassTest {
   }
 
   @Test
+  void aFaultOnNodesThatWereDownSaysNothingAboutTheStore() {
+    var kill = fault("kill", "n1", 10, 14, "");
+    var onDead = fault("pause", "n1", 11, 12, "already dead or paused");
+    var ignored = fault("pause", "n1", 15, 16, "n1 still answered");
+
+    assertUnknown(
+        TestFixture.valid().withFaults(kill, onDead), named("kill", "pause"), "name fewer kinds");
+    assertUnknown(
+        TestFixture.valid().withFaults(kill, onDead, ignored),
+        named("kill", "pause"),
+        "n1 still answered",
+        "reaches only the processes");
+  }
+
+  @Test
   void oneEffectAmongSeveralFaultsOfAKindIsEnough() {
     assertPasses(
         TestFixture.valid().withFaults(IDLE_POWER, fault("power", "n2", 12, 13, "")),

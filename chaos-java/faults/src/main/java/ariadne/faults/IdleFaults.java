@@ -1,29 +1,18 @@
-package ariadne.chaos.nemesis;
+package ariadne.faults;
 
-import ariadne.chaos.lab.Lab;
-import ariadne.faults.DelayFault;
-import ariadne.faults.DirectedLink;
-import ariadne.faults.Fault;
-import ariadne.faults.FaultKind;
-import ariadne.faults.KillFault;
-import ariadne.faults.LifecycleFault;
-import ariadne.faults.LossFault;
-import ariadne.faults.PartitionFault;
-import ariadne.faults.PauseFault;
-import ariadne.faults.ProgramFault;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
-/** Finds faults that can't change anything, as the pause of a node that is dead already. */
-final class IdleFaults {
-  private final Lab lab;
-
-  IdleFaults(Lab lab) {
-    this.lab = lab;
-  }
-
+/**
+ * Finds faults that can't change anything, as the pause of a node that is dead already.
+ *
+ * @param runs whether a node's process exists
+ * @param listens whether a node accepts connections
+ */
+public record IdleFaults(Predicate<String> runs, Predicate<String> listens) {
   /**
    * To be called just before a fault is caused.
    *
@@ -31,27 +20,27 @@ final class IdleFaults {
    * @param longer the other active ones
    * @return why it can't change anything; empty if it can
    */
-  String reason(Fault fault, List<Fault> shorter, List<Fault> longer) {
+  public String reason(Fault fault, List<Fault> shorter, List<Fault> longer) {
     return switch (fault) {
       case KillFault kill ->
           kill.nodes().stream()
                   .anyMatch(node ->
-                      lab.isRunning(node)
+                      runs.test(node)
                           || hits(shorter, FaultKind.KILL, node)
                               && !hits(longer, FaultKind.KILL, node))
               ? ""
               : "already dead";
       case LifecycleFault restart when restart.kind() == FaultKind.RESTART ->
-          restart.nodes().stream().anyMatch(lab::isRunning) ? "" : "already dead";
+          restart.nodes().stream().anyMatch(runs) ? "" : "already dead";
       case PauseFault pause ->
           pause.nodes().stream()
-                  .anyMatch(node -> lab.isRunning(node) && !hits(longer, FaultKind.PAUSE, node))
+                  .anyMatch(node -> runs.test(node) && !hits(longer, FaultKind.PAUSE, node))
               ? ""
               : "already dead or paused";
       case ProgramFault program ->
           program.nodes().stream()
                   .anyMatch(node ->
-                      lab.listens(node)
+                      listens.test(node)
                           && !hits(longer, FaultKind.PAUSE, node)
                           && !hits(shorter, FaultKind.PAUSE, node))
               ? ""
