@@ -143,9 +143,7 @@
     :killed)
   (start! [_ _ _]
     ;; An exception would end the nemesis. Whether the node runs is checked at the end of the test.
-    (keyword (remote/as-root (str "for try in 1 2 3; do systemctl start " unit
-                                  " 2>/dev/null && echo started && exit 0; sleep 1; done; "
-                                  "echo did-not-start"))))
+    (keyword (remote/as-root (deployment/start-command unit))))
 
   db/Pause
   (pause! [_ _ _]

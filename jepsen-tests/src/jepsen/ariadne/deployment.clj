@@ -104,3 +104,13 @@
        (when (= "KILL" signal) (str "echo kill $InvocationID >> " exits-file "; "))
        "why=$(kill -s " signal " $MainPID 2>&1) || [ ! -e /proc/$MainPID ]"
        " || { echo \"SIG" signal " was not sent: $why\" >&2; exit 1; }"))
+
+(defn start-command
+  "Starts the unit, and prints started or did-not-start. It first waits until systemd has noticed the
+  end of a killed process, because it ignores the start of a unit that it takes for active."
+  [unit]
+  (str "for try in $(seq 500); do eval \"$(systemctl show -p MainPID -p InvocationID " unit ")\"; "
+       "[ \"$MainPID\" != 0 ] && grep -qsx \"kill $InvocationID\" " exits-file " || break; "
+       "sleep 0.02; done; "
+       "for try in 1 2 3; do systemctl start " unit " 2>/dev/null && echo started && exit 0; "
+       "sleep 1; done; echo did-not-start"))

@@ -96,5 +96,19 @@
         (is (= journal (slurp file))))
       (finally (.delete file)))))
 
+(deftest a-start-waits-until-systemd-has-noticed-a-kill
+  (let [file (java.io.File/createTempFile "exits" "")
+        ;; The process is there until the third sleep.
+        machine (str "pid=7; sleeps=0; sleep() { [ $((++sleeps)) != 3 ] || pid=0; }; "
+                     "systemctl() { if [ $1 = show ]; then echo MainPID=$pid InvocationID=abc; "
+                     "else echo $1 with $pid; fi; }; ")]
+    (try
+      (doseq [[journal pid] [["kill abc\n" 0] ["kill earlier\n" 7]]]
+        (spit file journal)
+        (with-redefs [deployment/exits-file (str file)]
+          (is (= (str "start with " pid "\nstarted\n")
+                 (:out (sh "bash" "-c" (str machine (deployment/start-command "a.service"))))))))
+      (finally (.delete file)))))
+
 (deftest the-test-never-has-the-name-of-the-deployed-cluster
   (is (str/starts-with? (deployment/test-config "cluster=jepsen\n" {} nil) "cluster=jepsen-test")))
