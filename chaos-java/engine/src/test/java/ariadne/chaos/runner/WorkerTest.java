@@ -292,6 +292,16 @@ final class WorkerTest {
   }
 
   @Test
+  void theLastPassRetriesAFinalRead() throws Exception {
+    script.addAll(List.of("info", "fail"));
+
+    worker(7, 0).asLastChance().finalReads();
+
+    assertThat(completions()).hasSize(2 + FINAL_READS).noneMatch(Op::isFinal);
+    assertThat(completions()).filteredOn(it -> it.type() == OpType.OK).hasSize(FINAL_READS);
+  }
+
+  @Test
   void aFailedReadShowsThatTheHistoryHasKeys() {
     for (String name : List.of("register", "set", "queue", "lock", "counter")) {
       HistoryRecorder all = new HistoryRecorder(clock);
