@@ -136,7 +136,7 @@ public final class MutantsCommand implements Subcommand {
   }
 
   private int runTest(String mutant, int seed) throws Exception {
-    TestOptions options = TestOptions.parse(List.of(START_LIMIT)).mutant(mutant);
+    TestOptions options = TestOptions.parse(List.of(START_LIMIT, "--fail-fast")).mutant(mutant);
     Optional.ofNullable(seconds).ifPresent(options::seconds);
     return TestProcess.run(options.seed((long) seed).store(store).resolve()).exitCode();
   }
