@@ -13,17 +13,16 @@ import java.util.function.Predicate;
  * Predicts which kinds of a schedule take effect. The nemesis skips a fault that exceeds the
  * limits, and a fault changes nothing if others have already done the same.
  */
-final class ExpectedEffects {
-  private record LastingFault(Fault fault, long endMillis) {}
+public final class ExpectedEffects {
+  private record AdmittedFault(Fault fault, long endMillis) {}
 
   private ExpectedEffects() {}
 
-  /**
-   * The kinds that take effect whoever leads.
-   *
-   * @param faults sorted by start
-   */
-  static Set<FaultKind> kinds(List<ScheduledFault> faults, FaultLimits limits, List<String> nodes) {
+  /** The kinds of the timed faults that take effect whoever leads. */
+  public static Set<FaultKind> kinds(
+      FaultSchedule schedule, FaultLimits limits, List<String> nodes) {
+    List<ScheduledFault> faults =
+        schedule.faults().stream().filter(it -> !(it instanceof AwaitedFault)).toList();
     Set<FaultKind> kinds = EnumSet.allOf(FaultKind.class);
     nodes.forEach(leader -> kinds.retainAll(kinds(faults, limits, nodes, leader)));
     return kinds;
@@ -32,10 +31,11 @@ final class ExpectedEffects {
   private static Set<FaultKind> kinds(
       List<ScheduledFault> faults, FaultLimits limits, List<String> nodes, String leader) {
     Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class);
-    List<LastingFault> active = new ArrayList<>();
+    List<AdmittedFault> active = new ArrayList<>();
     for (ScheduledFault scheduled : faults) {
       active.removeIf(it -> it.endMillis() <= scheduled.startMillis());
-      var next = new LastingFault(scheduled.resolve(nodes, List.of(leader)), scheduled.endMillis());
+      var next =
+          new AdmittedFault(scheduled.resolve(nodes, List.of(leader)), scheduled.endMillis());
       if (limits.admit(next.fault(), affected(active))) {
         if (!isIdle(next, active)) {
           kinds.add(scheduled.kind());
@@ -46,20 +46,21 @@ final class ExpectedEffects {
     return kinds;
   }
 
-  private static Map<FaultKind, Set<String>> affected(List<LastingFault> active) {
+  private static Map<FaultKind, Set<String>> affected(List<AdmittedFault> active) {
     Map<FaultKind, Set<String>> nodes = new EnumMap<>(FaultKind.class);
-    for (LastingFault each : active) {
+    for (AdmittedFault each : active) {
       nodes.computeIfAbsent(each.fault().kind(), _ -> new HashSet<>()).addAll(each.fault().nodes());
     }
     return nodes;
   }
 
-  private static boolean isIdle(LastingFault next, List<LastingFault> active) {
+  private static boolean isIdle(AdmittedFault next, List<AdmittedFault> active) {
     Predicate<String> runs =
         node ->
             active.stream()
-                .map(LastingFault::fault)
-                .noneMatch(it -> it.kind().traits().restartsNodes() && it.nodes().contains(node));
+                .map(AdmittedFault::fault)
+                .filter(it -> it.killsAtOnce() || it.kind() == FaultKind.RESTART)
+                .noneMatch(it -> it.nodes().contains(node));
     List<Fault> shorter = new ArrayList<>();
     List<Fault> longer = new ArrayList<>();
     active.forEach(it -> (it.endMillis() < next.endMillis() ? shorter : longer).add(it.fault()));

@@ -87,18 +87,6 @@ public record FaultSchedule(
         .toList();
   }
 
-  /** Draws a schedule whose faults may hit a majority. */
-  public static FaultSchedule of(
-      long seed,
-      FaultPace pace,
-      List<NemesisChoice> choices,
-      FaultTiming timing,
-      NodeRoles roles,
-      long durationMillis) {
-    FaultLimits limits = new FaultLimits(roles.nodes().size(), false, choices);
-    return of(seed, pace, limits, timing, roles, durationMillis);
-  }
-
   /**
    * Draws a schedule, without the faults that a {@link FailoverPacer} times. Two faults of one kind
    * never overlap.
@@ -106,22 +94,17 @@ public record FaultSchedule(
    * <p>The faults take the majority away one at a time, and leave one for most of the time, unless
    * the choices allow nothing else. Equal arguments give equal schedules.
    *
-   * @param limits with the choices of faults
    * @param roles of all nodes; each role needs its majority
    * @param durationMillis all faults end before this time
    */
   public static FaultSchedule of(
       long seed,
       FaultPace pace,
-      FaultLimits limits,
+      List<NemesisChoice> choices,
       FaultTiming timing,
       NodeRoles roles,
       long durationMillis) {
     List<String> nodes = roles.nodes();
-    List<NemesisChoice> choices =
-        limits.choices().stream()
-            .map(it -> limits.sparesMajority() ? it.sparingMajority() : it)
-            .toList();
     if (pace == FaultPace.AIMED) {
       return new AimedDraw(seed, choices, nodes, kind -> List.of()).draw(timing, durationMillis);
     } else if (pace == FaultPace.SERIAL) {
@@ -131,15 +114,13 @@ public record FaultSchedule(
     } else if (pace == FaultPace.FAILOVER) {
       List<NemesisChoice> others =
           choices.stream().filter(choice -> !FailoverDraw.times(choice)).toList();
-      return new FaultSchedule(
-          ScheduleDraw.draw(seed, others, timing, roles, limits, durationMillis));
+      return new FaultSchedule(ScheduleDraw.draw(seed, others, timing, roles, durationMillis));
     }
     FaultTiming paced =
         pace.cutsOften(choices)
             ? timing.ofPower()
             : pace == FaultPace.DENSE ? timing.ofHunt() : timing;
-    return new FaultSchedule(
-        ScheduleDraw.draw(seed, choices, paced, roles, limits, durationMillis));
+    return new FaultSchedule(ScheduleDraw.draw(seed, choices, paced, roles, durationMillis));
   }
 
   /**

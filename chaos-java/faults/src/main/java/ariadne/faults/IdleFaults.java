@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Finds faults that can't change anything, as the pause of a node that is dead already.
+ * Finds faults that can't change anything, such as a pause of a node that is dead already.
  *
  * @param runs whether a node's process exists
  * @param listens whether a node accepts connections

@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.SplittableRandom;
 
 /**
  * Draws the faults of a test from a seed.
@@ -26,9 +25,6 @@ final class ScheduleDraw {
 
   /** The nodes need so long before the first fault, and between two of a kind. */
   private static final long LEAST_WAIT_MILLIS = 700;
-
-  /** How often a schedule is drawn, until each of its kinds would take effect. */
-  private static final int DRAWS = 30;
 
   private final NodeRoles roles;
   private final List<String> nodes;
@@ -94,33 +90,28 @@ final class ScheduleDraw {
   }
 
   /**
-   * The faults of all kinds, sorted by start. A pass needs an effect of each kind, so if a short
-   * test has none, the faults follow each other faster or are drawn again.
+   * The faults of all kinds, sorted by start. If a test is so short that a kind finds no time, they
+   * follow each other faster.
    */
   static List<ScheduledFault> draw(
       long seed,
       List<NemesisChoice> choices,
       FaultTiming timing,
       NodeRoles roles,
-      FaultLimits limits,
       long durationMillis) {
     List<ScheduledFault> best = List.of();
-    int most = -1;
-    SplittableRandom seeds = new SplittableRandom(seed);
-    for (int i = 0; i < DRAWS && most < choices.size(); i++) {
-      long drawn = i == 0 ? seed : seeds.nextLong();
-      FaultTiming next = timing;
-      do {
-        List<ScheduledFault> faults =
-            new ScheduleDraw(roles, next, durationMillis).draw(drawn, choices);
-        int kinds = ExpectedEffects.kinds(faults, limits, roles.nodes()).size();
-        if (kinds > most) {
-          most = kinds;
-          best = faults;
-        }
-        next = next.faster();
-      } while (most < choices.size() && next.waitMinMillis() >= LEAST_WAIT_MILLIS);
-    }
+    long most = -1;
+    FaultTiming next = timing;
+    do {
+      List<ScheduledFault> faults =
+          new ScheduleDraw(roles, next, durationMillis).draw(seed, choices);
+      long kinds = faults.stream().map(ScheduledFault::kind).distinct().count();
+      if (kinds > most) {
+        most = kinds;
+        best = faults;
+      }
+      next = next.faster();
+    } while (most < choices.size() && next.waitMinMillis() >= LEAST_WAIT_MILLIS);
     return best;
   }
 

@@ -91,46 +91,6 @@ class FaultScheduleTest {
     return longest;
   }
 
-  private static FaultSchedule shortSchedule(long seed, FaultLimits limits) {
-    return FaultSchedule.of(
-        seed, FaultPace.STANDARD, limits, FaultTiming.STANDARD, NodeRoles.ofEqual(NODES), 20_000);
-  }
-
-  /** The nodes that faults of a kind affect at a time. */
-  private static Set<String> hitAt(FaultSchedule schedule, FaultKind kind, long millis) {
-    Set<String> hit = new HashSet<>();
-    ofKind(schedule, kind).stream()
-        .filter(it -> it.startMillis() <= millis && millis < it.endMillis())
-        .forEach(it -> hit.addAll(it.resolve(NODES, List.of("n3")).nodes()));
-    return hit;
-  }
-
-  @Test
-  void aShortTestPausesANodeThatRuns() {
-    FaultLimits limits = new FaultLimits(5, false, FOUR_KINDS);
-    for (long seed = 632_878_828; seed < 632_878_828 + Scale.rounds(300); seed++) {
-      FaultSchedule schedule = shortSchedule(seed, limits);
-
-      assertThat(ofKind(schedule, FaultKind.PAUSE))
-          .as("seed " + seed)
-          .anyMatch(it ->
-              !hitAt(schedule, FaultKind.KILL, it.startMillis() - 1)
-                  .containsAll(hitAt(schedule, FaultKind.PAUSE, it.startMillis())));
-    }
-  }
-
-  @Test
-  void aShortTestThatSparesAMajorityHasAClockFaultThatItMayInject() {
-    FaultLimits limits = new FaultLimits(5, true, NemesisChoice.parse("clock,pause"));
-    for (long seed = 0; seed < Scale.rounds(300); seed++) {
-      FaultSchedule schedule = shortSchedule(seed, limits);
-
-      assertThat(ofKind(schedule, FaultKind.CLOCK))
-          .as("seed " + seed)
-          .anyMatch(it -> hitAt(schedule, FaultKind.CLOCK, it.startMillis()).size() <= 2);
-    }
-  }
-
   @Test
   void whoAsksOnlyForFaultsOfAllNodesGetsThem() {
     FaultSchedule schedule = scheduleOfAMinute(1, NemesisChoice.parse("kill:all,pause:all"));

@@ -2,6 +2,8 @@ package ariadne.chaos.analysis;
 
 import ariadne.chaos.analysis.ReplicaChecks.ComparedCopy;
 import ariadne.chaos.analysis.ReplicaChecks.CopyState;
+import ariadne.chaos.evidence.NodeRun;
+import ariadne.chaos.evidence.NodeRun.RunEnd;
 import ariadne.chaos.evidence.Obstacle;
 import ariadne.chaos.evidence.Obstacle.ObstacleKind;
 import ariadne.chaos.plan.Requirement;
@@ -97,16 +99,19 @@ final class CoverageObstacles {
         });
   }
 
-  /** Whether other faults held all its nodes down, so that it says nothing about the store. */
+  /** Whether other faults had ended all its nodes, so that it says nothing about the store. */
   private boolean foundItsNodesDown(FaultRecord fault) {
-    List<String> down =
-        injected().stream()
-            .filter(it -> it.notReal().isEmpty())
-            .filter(
-                it -> it.startNanos() <= fault.startNanos() && fault.startNanos() < it.endNanos())
-            .flatMap(it -> it.nodes().stream())
-            .toList();
-    return !fault.lanes().isEmpty() && down.containsAll(fault.lanes());
+    return !fault.lanes().isEmpty()
+        && fault.lanes().stream().allMatch(node -> wasEndedByLab(node, fault.startNanos()));
+  }
+
+  private boolean wasEndedByLab(String node, long nanos) {
+    return test.recorded().runs().stream()
+        .filter(it -> it.node().equals(node) && it.startNanos() <= nanos)
+        .max(Comparator.comparingLong(NodeRun::startNanos))
+        .filter(it -> it.endNanos() <= nanos)
+        .filter(it -> it.end() == RunEnd.KILLED_BY_LAB || it.end() == RunEnd.STOPPED_BY_LAB)
+        .isPresent();
   }
 
   private String notInjected(List<String> kinds) {

@@ -27,6 +27,7 @@ import ariadne.chaos.nemesis.NemesisEvent;
 import ariadne.chaos.nemesis.NemesisListener;
 import ariadne.chaos.nemesis.NemesisRunner;
 import ariadne.chaos.plan.FailoverDefaults;
+import ariadne.chaos.plan.SeededFaults;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.NodeFacts.MeasuredOffset;
 import ariadne.chaos.report.ReportFormatter;
@@ -182,7 +183,8 @@ final class NemesisRecorder implements NemesisListener {
         length,
         plan.playsScenarios() ? 0 : length.endMillis(),
         () -> steps.filter(TestSteps::isPlayingScenarios).isEmpty(),
-        (start, millis) -> drawn(random, plan.seed() + start, pace, lab.nodes(), millis),
+        (start, millis) ->
+            SeededFaults.draw(random, plan.seed() + start, pace, lab.nodes(), millis),
         lab.nodes(),
         runner::knownLeaders);
   }
@@ -201,22 +203,11 @@ final class NemesisRecorder implements NemesisListener {
   static FaultSchedule schedule(TestSpec plan, List<String> nodes) {
     long limitMillis = plan.timeLimitSeconds() * 1000L;
     if (plan.schedule().isEmpty()) {
-      return drawn(plan, plan.seed(), plan.pace(), nodes, limitMillis);
+      return SeededFaults.draw(plan, plan.seed(), plan.pace(), nodes, limitMillis);
     }
     // A schedule that repeats must also fill the time for which the test may run on.
     boolean mayRunOn = plan.runsOn() && !plan.demands().requirements().isEmpty();
     return written(plan.schedule(), new TestLength(limitMillis, mayRunOn).boundMillis(), nodes);
-  }
-
-  private static FaultSchedule drawn(
-      TestSpec plan, long seed, FaultPace pace, List<String> nodes, long durationMillis) {
-    return FaultSchedule.of(
-        seed,
-        pace,
-        plan.limits(),
-        plan.faultTiming(),
-        plan.contract().roles(nodes),
-        durationMillis);
   }
 
   private static FaultSchedule written(String file, long durationMillis, List<String> nodes) {

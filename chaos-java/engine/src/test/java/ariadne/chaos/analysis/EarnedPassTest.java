@@ -11,6 +11,7 @@ import ariadne.chaos.analysis.ReplicaChecks.CopyState;
 import ariadne.chaos.analysis.RequestCoverage.KeyCoverage;
 import ariadne.chaos.analysis.RequestCoverage.NodeCoverage;
 import ariadne.chaos.evidence.InjectedFault;
+import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.LateMessage;
 import ariadne.chaos.lab.PeerTraffic;
@@ -112,16 +113,28 @@ final class EarnedPassTest {
 
   @Test
   void aFaultOnNodesThatWereDownSaysNothingAboutTheStore() {
-    var kill = fault("kill", "n1", 10, 14, "");
-    var onDead = fault("pause", "n1", 11, 12, "already dead or paused");
-    var ignored = fault("pause", "n1", 15, 16, "n1 still answered");
+    var onDead = fault("pause", "n2", 11, 12, "already dead or paused");
+    var ignored = fault("pause", "n2", 3, 4, "n2 still answered");
+    NodeRun exit = TestFixture.exit(137, "");
+    NodeRun killed =
+        new NodeRun(
+            "n2",
+            exit.startNanos(),
+            exit.listeningNanos(),
+            Optional.empty(),
+            exit.endNanos(),
+            NodeRun.RunEnd.KILLED_BY_LAB,
+            Optional.empty(),
+            "",
+            List.of(),
+            Optional.empty());
+    TestFixture run = TestFixture.valid().withRuns(killed);
 
+    assertUnknown(run.withFaults(KILL, onDead), named("kill", "pause"), "name fewer kinds");
     assertUnknown(
-        TestFixture.valid().withFaults(kill, onDead), named("kill", "pause"), "name fewer kinds");
-    assertUnknown(
-        TestFixture.valid().withFaults(kill, onDead, ignored),
+        run.withFaults(KILL, onDead, ignored),
         named("kill", "pause"),
-        "n1 still answered",
+        "n2 still answered",
         "reaches only the processes");
   }
 

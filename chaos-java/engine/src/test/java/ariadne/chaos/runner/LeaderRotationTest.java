@@ -29,6 +29,8 @@ import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.chaos.workload.Workload;
 import ariadne.chaos.workload.Workloads;
+import ariadne.checker.history.Op;
+import ariadne.checker.history.OpType;
 import ariadne.checker.transactions.IsolationLevel;
 import ariadne.faults.FaultAims;
 import ariadne.faults.FaultKind;
@@ -48,6 +50,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -65,6 +68,7 @@ final class LeaderRotationTest {
   private final RecordingLab lab = new RecordingLab(3);
   private final Map<String, String> data = new ConcurrentHashMap<>();
   private final Set<String> readKeys = ConcurrentHashMap.newKeySet();
+  private final AtomicInteger failingReads = new AtomicInteger();
   private volatile String behaviour = "forwards";
 
   /** Whether a write succeeds while this node is paused. */
@@ -88,6 +92,20 @@ final class LeaderRotationTest {
 
     assertThat(result.completed()).isEqualTo(completed);
     assertThat(String.join(" ", result.leaders())).isEqualTo(leaders);
+  }
+
+  @Test
+  void theRepeatedFinalReadsSurviveAFewFailures() throws Exception {
+    FinalReads reads = startedCluster();
+    failingReads.set(3);
+
+    reads.repeat(List.of("n1"), _ -> true);
+
+    List<Op> ops = reads.recorder().ops();
+    assertThat(ops).filteredOn(it -> it.type() == OpType.FAIL).hasSize(3);
+    assertThat(ops)
+        .filteredOn(it -> it.type() == OpType.OK)
+        .hasSameSizeAs(reads.workload().finalReads(0, 0));
   }
 
   /** Each isolation is given as its paused node and its seconds. */
@@ -244,7 +262,7 @@ final class LeaderRotationTest {
       if (behaviour.equals("reads only one key")) {
         readKeys.add(key);
       }
-      return readKeys.size() > 1
+      return readKeys.size() > 1 || failingReads.getAndDecrement() > 0
           ? new Reply(ReplyStatus.FAILED, null, "unreadable")
           : new Reply(ReplyStatus.OK, data.get(key), "");
     }

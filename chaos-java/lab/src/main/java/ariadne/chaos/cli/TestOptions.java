@@ -4,6 +4,7 @@ import static ariadne.command.BadInput.require;
 
 import ariadne.chaos.lab.LocalhostPorts;
 import ariadne.chaos.plan.FailoverDefaults;
+import ariadne.chaos.plan.SeededFaults;
 import ariadne.chaos.plan.SpecRules;
 import ariadne.chaos.plan.StopGoal;
 import ariadne.chaos.plan.Target;
@@ -497,8 +498,10 @@ public final class TestOptions {
         set("--rate", () -> rate = tested.program().defaultRate(TestSpec.DEFAULT_RATE));
       }
       namesFaults |= nemeses.equals(List.of("none")); // As the test's command will say it.
-      return SpecRules.checked(
-          build(hosts, tested, paced, demands.resolve(tested.folder(), namesFaults)));
+      TestSpec plan =
+          SpecRules.checked(
+              build(hosts, tested, paced, demands.resolve(tested.folder(), namesFaults)));
+      return seed == null ? SeededFaults.withEffectiveSeed(plan) : plan;
     } catch (IllegalArgumentException e) {
       throw new BadInput(e.getMessage());
     }
