@@ -107,7 +107,7 @@
 
 (defn start-command
   "Starts the unit, and prints started or did-not-start. It first waits until systemd has noticed the
-  end of a killed process, because it ignores the start of a unit that it takes for active."
+  exit of a killed process, because systemd ignores a start while it considers the unit active."
   [unit]
   (str "for try in $(seq 500); do eval \"$(systemctl show -p MainPID -p InvocationID " unit ")\"; "
        "[ \"$MainPID\" != 0 ] && grep -qsx \"kill $InvocationID\" " exits-file " || break; "
