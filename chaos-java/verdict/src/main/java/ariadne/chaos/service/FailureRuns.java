@@ -73,7 +73,6 @@ public final class FailureRuns {
    */
   long onset(RecordedRequest failed, boolean isOfEachNode, long seenNanos) {
     return subjects(failed).stream()
-        .filter(subject -> isOfEachNode || subject.getFirst().equals(ALL))
         .map(runs::get)
         .filter(run -> run != null && run.lastNanos >= seenNanos)
         .mapToLong(run -> isOfEachNode ? run.repeatedNanos : run.onAllNodesNanos)

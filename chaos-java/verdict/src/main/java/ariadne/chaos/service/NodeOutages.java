@@ -128,8 +128,7 @@ public final class NodeOutages {
   }
 
   private boolean isTooLong(long fromNanos, long toNanos) {
-    return toNanos - fromNanos >= limitNanos
-        && new FaultWindows(faults).nanosOutside(fromNanos, toNanos) >= limitNanos;
+    return new FaultWindows(faults).nanosOutside(fromNanos, toNanos) >= limitNanos;
   }
 
   private Optional<NodeOutage> unreliable(List<RecordedRequest> sent, PeerWindows clear) {

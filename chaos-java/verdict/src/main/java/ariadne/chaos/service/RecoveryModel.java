@@ -109,8 +109,7 @@ public final class RecoveryModel {
             duties.isBrokenByAlone(failed)
                 ? now.isConfirmed(failed)
                 // A node that was not asked again may own the key.
-                : now.named(failed.name(), duties.roles().nodes()).allMatch(now::isConfirmed)
-                    || failed.key().isEmpty());
+                : now.named(failed.name(), duties.roles().nodes()).allMatch(now::isConfirmed));
   }
 
   /**

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.chaos.verdict.Contract.ContractKey;
 import ariadne.faults.FaultKind;
+import ariadne.faults.NodeRoles;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -123,5 +124,13 @@ final class ContractTest {
     assertThat(Contract.of(Map.of("append-order", "yes")).keepsAppendOrder()).isTrue();
     assertThatThrownBy(() -> Contract.of(Map.of("append-order", "1")))
         .hasMessageContaining("yes or no");
+  }
+
+  @Test
+  void aQuorumIsAMajorityUnlessItIsDeclared() {
+    var role = NodeRoles.ofEqual(Scenario.NODES).all().getFirst();
+
+    assertThat(Contract.NONE.quorumOf(role)).isEqualTo(2);
+    assertThat(Contract.of(Map.of("quorum", "all")).quorumOf(role)).isEqualTo(3);
   }
 }

@@ -2,6 +2,7 @@ package ariadne.chaos.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.chaos.evidence.Evidence.Availability;
 import ariadne.chaos.evidence.HistoryEvidence.HistoryCheck;
 import ariadne.chaos.evidence.HostState;
 import ariadne.chaos.evidence.Validity;
@@ -53,8 +54,17 @@ final class JudgeTest {
     assertThat(scenario.on(new HostState(1, 2, 0, labFailure, false)).verdict()).isEqualTo(verdict);
   }
 
+  @Test
+  void aShareThatWasNotMeasuredOrMayBeTooLowProvesNothing() {
+    Scenario served = new Scenario().declaring("served", "90");
+    var rough = new Availability(false, Optional.of(0.8), "", Optional.empty(), Optional.of(0.2));
+
+    assertThat(served.available(Availability.UNMEASURED).verdict()).isEqualTo("valid");
+    assertThat(served.available(rough).verdict()).isEqualTo("unknown; suspected low-availability");
+  }
+
   @ParameterizedTest
-  @CsvSource({"49, suspected", "51, proved"})
+  @CsvSource({"49, suspected", "50, suspected", "51, proved"})
   void aFullDiskOfTheHostMayExplainALaterCrashButNoWrongAnswer(double second, String standing) {
     HostState host =
         new HostState(1, 2, 0, "", false, Optional.empty(), Optional.of(Scenario.nanos(second)));
@@ -64,6 +74,8 @@ final class JudgeTest {
         .isEqualTo(standing.equals("suspected"));
     assertThat(crashed.checked(check(Validity.INVALID), List.of()).verdict())
         .startsWith("invalid; proved invalid-history");
+    assertThat(crashed.checked(check(Validity.VALID), List.of("The chains differ.")).verdict())
+        .contains("proved broken-invariant");
   }
 
   @Test

@@ -2,6 +2,8 @@ package ariadne.chaos.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.chaos.evidence.FaultSpan;
+import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.Validity;
 import ariadne.faults.FaultKind;
 import java.util.List;
@@ -156,5 +158,28 @@ final class LossAllowanceTest {
             new TestFinding.HistoryBasis(file.evidence().history().whole(), Optional.of(0L)));
     assertThat(cut("3", "n1").anomaly(Validity.VALID).verdict())
         .isEqualTo("invalid; allowed invalid-history may-lose=3");
+  }
+
+  @Test
+  void aWindowFollowsTheMomentsAtWhichTheNodesLostPower() {
+    LossAllowance allowance = LossAllowance.parse("may-lose", "2");
+    List<String> nodes = List.of("n1", "n2");
+    InjectedFault planned =
+        new Scenario()
+            .fault(FaultKind.POWER, "n1 n2", 10, 15)
+            .file()
+            .evidence()
+            .faults()
+            .getFirst();
+    InjectedFault observed =
+        planned.holding(
+            nodes,
+            List.of(
+                FaultSpan.ofNode("n1", Scenario.nanos(11), planned.endNanos()),
+                FaultSpan.ofNode("n2", Scenario.nanos(12), planned.endNanos())));
+
+    long earliest = allowance.window(planned).orElseThrow().fromNanos() + Scenario.nanos(1);
+    assertThat(allowance.window(observed))
+        .contains(new LossAllowance.LossWindow(earliest, Scenario.nanos(12), Scenario.nanos(15)));
   }
 }

@@ -11,6 +11,7 @@ import ariadne.chaos.evidence.InjectedFault;
 import ariadne.chaos.evidence.InjectedFault.DiskErrors;
 import ariadne.chaos.evidence.NodeActivity;
 import ariadne.chaos.evidence.NodeCheck;
+import ariadne.chaos.evidence.NodeFailure;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.evidence.NodeRun.RunEnd;
 import ariadne.chaos.evidence.QuorumTrial;
@@ -57,6 +58,7 @@ final class Scenario {
   private String after = "++ ++ ++";
   private List<String> restarted = List.of();
   private String afterRestart = "";
+  private Optional<RecoveryEvidence> givenRecovery = Optional.empty();
   private final List<NodeOutage> outages = new ArrayList<>();
   private final List<QuorumTrial> quorums = new ArrayList<>();
   private HistoryEvidence history = history(Validity.VALID, Optional.empty(), List.of());
@@ -181,6 +183,13 @@ final class Scenario {
     return this;
   }
 
+  /** These nodes fail before and after a restart of all, while the cluster serves. */
+  Scenario failing(NodeFailure... failures) {
+    var state = new RecoveryEvidence.ClusterState(List.of(failures), true, List.of(), List.of());
+    givenRecovery = Optional.of(new RecoveryEvidence(nanos(100), List.of(), state, NODES, state));
+    return this;
+  }
+
   Scenario restarted(String nodes, String probes) {
     restarted = List.of(nodes.split(" "));
     afterRestart = probes;
@@ -235,7 +244,11 @@ final class Scenario {
   }
 
   Scenario available(double share, boolean tooLow) {
-    availability = new Availability(tooLow, Optional.of(share), "");
+    return available(new Availability(tooLow, Optional.of(share), ""));
+  }
+
+  Scenario available(Availability measured) {
+    availability = measured;
     return this;
   }
 
@@ -322,7 +335,7 @@ final class Scenario {
             faults,
             runs,
             crashes,
-            recovery,
+            givenRecovery.orElse(recovery),
             history,
             List.of(),
             availability,
