@@ -99,7 +99,9 @@ final class CoverageObstacles {
         });
   }
 
-  /** Whether other faults had ended all its nodes, so that it says nothing about the store. */
+  /**
+   * Whether the lab had already killed or stopped all its nodes, which is not the store's doing.
+   */
   private boolean foundItsNodesDown(FaultRecord fault) {
     return !fault.lanes().isEmpty()
         && fault.lanes().stream().allMatch(node -> wasEndedByLab(node, fault.startNanos()));

@@ -3,6 +3,7 @@ package ariadne.chaos.cli;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.lab.JvmExit;
 import ariadne.chaos.lab.LabException;
+import ariadne.chaos.plan.SeededFaults;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.RunNote;
@@ -76,7 +77,8 @@ final class RepeatedTest {
       JunitReport.JunitCase result;
       do {
         report.writeUnfinished();
-        result = runTest(seed++, report);
+        result = runTest(seed, report);
+        seed = SeededFaults.withEffectiveSeed(plan.withSeed(seed + 1)).seed();
       } while (result.exitCode() == Main.DONE
           && !isCancelled()
           && System.nanoTime() - startNanos < TimeUnit.MINUTES.toNanos(minutes));

@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.plan.SeededFaults;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.results.VerdictPrinter;
+import ariadne.chaos.terminal.TestOutput;
 import ariadne.faults.FaultKind;
 import ariadne.faults.ScheduledFault;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Without {@code --seed}, the lab chooses one with which each kind of fault can take effect. */
 final class NewSeedTest {
@@ -50,6 +55,27 @@ final class NewSeedTest {
           .as("seed " + seed)
           .isTrue();
     }
+  }
+
+  @Test
+  void aBudgetSkipsSuchASeed(@TempDir Path folder) throws Exception {
+    TestSpec plan =
+        TestOptions.parse(SHORT + "--nemesis partition,kill,pause,clock --seed 632878827")
+            .resolve();
+    List<TestSpec> tests = new ArrayList<>();
+    RepeatedTest repeated =
+        new RepeatedTest(
+            plan,
+            (test, _) -> {
+              tests.add(test);
+              return new TestProcess.TestResult(tests.size() - 1, "", 5, folder);
+            },
+            new VerdictPrinter(TestOutput.plain(System.out), false));
+
+    new JunitReport(folder.resolve("report.xml"), "test").run(it -> repeated.run(1, it));
+
+    assertThat(tests).hasSize(2).first().isEqualTo(plan);
+    assertThat(pausesARunningNode(tests.getLast())).isTrue();
   }
 
   @Test
