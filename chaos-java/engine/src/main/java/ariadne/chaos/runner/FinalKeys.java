@@ -75,6 +75,12 @@ final class FinalKeys {
     return keysOf(read).anyMatch(key -> changed.contains(key) && isUnread(key));
   }
 
+  /** Whether the final reads of a key got no answer, although those of another key did. */
+  boolean lacksSomeAnswers() {
+    return answers.keySet().stream().anyMatch(this::isUnread)
+        && !answers.keySet().stream().allMatch(this::isUnread);
+  }
+
   private boolean isUnread(Object key) {
     return answers.getOrDefault(key, Set.of()).isEmpty();
   }

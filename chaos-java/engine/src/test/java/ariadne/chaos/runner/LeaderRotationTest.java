@@ -42,6 +42,7 @@ import ariadne.faults.NemesisChoice;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,6 +107,34 @@ final class LeaderRotationTest {
     assertThat(ops)
         .filteredOn(it -> it.type() == OpType.OK)
         .hasSameSizeAs(reads.workload().finalReads(0, 0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1", "1, 2", "9, 4"})
+  void readsThatCannotBeRetriedGetFurtherPasses(int losses, int passes) throws Exception {
+    FinalReads cluster = startedCluster();
+    AtomicInteger reads = new AtomicInteger();
+    Workload leases = Workloads.named("lease", 3);
+    Workload losing =
+        (Workload)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Workload.class},
+                (_, method, arguments) -> {
+                  if (!method.getName().equals("execute")) {
+                    return method.invoke(leases, arguments);
+                  }
+                  Op read = (Op) arguments[0];
+                  return read.key().equals(1L) && reads.incrementAndGet() <= losses
+                      ? read.info("timeout", clock.getAsLong())
+                      : read.ok(clock.getAsLong());
+                });
+    HistoryRecorder recorder = cluster.recorder();
+
+    new FinalReads(cluster.plan(), cluster.serving(), 0, losing, recorder, clock, cluster.output())
+        .run(List.of("n1"), _ -> true, false);
+
+    assertThat(reads).hasValue(passes);
   }
 
   /** Each isolation is given as its paused node and its seconds. */
