@@ -200,10 +200,9 @@ final class NodeProcess {
   }
 
   private void watchWorkers(Process started) {
-    WorkerWatch workers = new WorkerWatch(started.pid(), () -> address().getPort());
-    try {
+    try (WorkerWatch workers = new WorkerWatch(started.pid(), () -> address().getPort())) {
       do {
-        runs.polled(started, workers.hasLostWorker());
+        runs.polled(started, workers.exitCodes());
       } while (!started.waitFor(WORKER_POLL_MILLIS, TimeUnit.MILLISECONDS));
     } catch (InterruptedException | LabException e) {
       LOG.debug("the processes of {} are no longer watched", name, e);

@@ -145,7 +145,7 @@ public final class LogReason {
     // A trace may only pass on an earlier one.
     return new LogReason(log, isNeighbour)
         .traces.reversed().stream()
-            .filter(it -> exitCode > 0 && it.format.explainsExit(it, exitCode))
+            .filter(it -> it.explainsExit(exitCode))
             .min(
                 Comparator.comparing(LogTrace::mayBeCaught)
                     .thenComparing(it -> CONSEQUENCE.matcher(it.message()).find()));

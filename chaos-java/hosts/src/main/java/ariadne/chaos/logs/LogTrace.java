@@ -76,6 +76,11 @@ public final class LogTrace {
         && (format.explainsExit(this, 1) || format.explainsExit(this, 101));
   }
 
+  /** Whether its runtime ends a program with this code after such a trace. */
+  public boolean explainsExit(int exitCode) {
+    return exitCode > 0 && format.explainsExit(this, exitCode);
+  }
+
   boolean isOfRust() {
     return format == TraceFormat.RUST;
   }

@@ -1,12 +1,9 @@
 package ariadne.chaos.network;
 
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static ariadne.chaos.lab.CLibrary.call;
+import static ariadne.chaos.lab.CLibrary.function;
 
-import ariadne.chaos.lab.LabException;
 import java.io.IOException;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.nio.ByteBuffer;
@@ -39,13 +36,6 @@ final class PacketSocket implements AutoCloseable {
   private static final int PACKET_VNET_HDR = 15;
   private static final byte[] ETH_P_ALL = {0, 3};
   private static final int SOCKADDR_LL_BYTES = 20;
-
-  /**
-   * Five integer arguments are passed in registers, so a function may use fewer. Each further
-   * signature would take as long to link as the first.
-   */
-  private static final FunctionDescriptor SIGNATURE =
-      FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG);
 
   private final ByteBuffer in = ByteBuffer.allocateDirect(MAX_FRAME_BYTES);
   private final ByteBuffer out =
@@ -110,18 +100,5 @@ final class PacketSocket implements AutoCloseable {
   @Override
   public void close() {
     call(close, descriptor, 0, 0, 0, 0);
-  }
-
-  private static int call(MethodHandle function, long a, long b, long c, long d, long e) {
-    try {
-      return (int) function.invokeExact(a, b, c, d, e);
-    } catch (Throwable failure) {
-      throw new LabException("a call of the C library failed: " + failure, failure);
-    }
-  }
-
-  private static MethodHandle function(String name) {
-    Linker linker = Linker.nativeLinker();
-    return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), SIGNATURE);
   }
 }

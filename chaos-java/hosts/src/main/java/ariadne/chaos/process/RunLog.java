@@ -84,9 +84,9 @@ public final class RunLog {
   }
 
   /** Takes a poll of a {@link WorkerWatch}. After the lab's signal, all workers end anyway. */
-  public synchronized void polled(Process process, boolean hasLostWorker) {
+  public synchronized void polled(Process process, List<Integer> exitCodes) {
     if (process.equals(current) && ending == RunEnd.EXITED) {
-      panics.poll(Optional.of(System.nanoTime() - startNanos).filter(_ -> hasLostWorker));
+      panics.poll(System.nanoTime() - startNanos, exitCodes);
     }
   }
 
@@ -152,7 +152,7 @@ public final class RunLog {
     LogExcerpt excerpt = LogExcerpt.of(section, hasExited, isNeighbour);
     Optional<FatalTrace> trace = fatalTrace(run, excerpt.lines(), isNeighbour);
     return run.withLog(excerpt.reason(), lastLines(excerpt.lines()), trace)
-        .withPanics(panics.all(section, trace));
+        .withPanics(panics.all(section, trace, exitCode));
   }
 
   /**

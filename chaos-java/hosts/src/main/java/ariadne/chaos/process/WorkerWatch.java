@@ -2,26 +2,30 @@ package ariadne.chaos.process;
 
 import ariadne.chaos.lab.KernelFiles;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntSupplier;
 
 /**
- * Notices when a process below a node's first one ends after it has served clients or peers. The
- * supervisor collects its exit code, so the lab can only poll. It sees nothing without /proc. Not
- * thread-safe.
+ * Notices when a process below a node's first one ends after it has served clients or peers. It
+ * sees nothing without /proc. Not thread-safe.
  */
-public final class WorkerWatch {
+public final class WorkerWatch implements AutoCloseable {
   /**
    * The table of sockets is expensive, so an old process without connections is looked at rarely.
    */
   private static final int POLLS_PER_LOOK = 8;
 
+  /** Each costs a file descriptor. */
+  private static final int MAX_SERVING = 256;
+
   private final long firstPid;
   private final IntSupplier clientPort;
-  private final Set<Long> serving = new HashSet<>();
+  private final Map<Long, ProcessDescriptor> serving = new HashMap<>();
 
   /** By process that has not served so far: the polls that have seen it. */
   private final Map<Long, Integer> polls = new HashMap<>();
@@ -31,24 +35,39 @@ public final class WorkerWatch {
     this.clientPort = clientPort;
   }
 
-  /** Returns whether a process that served has ended since the last call. Does not block. */
-  public boolean hasLostWorker() {
+  /**
+   * Returns the exit codes of the serving processes that have ended since the last call, as far as
+   * the kernel tells them. Does not block.
+   */
+  public List<Integer> exitCodes() {
     Set<Long> alive = new HashSet<>();
     addDescendants(firstPid, alive);
     polls.keySet().retainAll(alive);
     TcpTable table = null;
     for (long pid : alive) {
       Set<Long> sockets =
-          !serving.contains(pid) && isDue(pid) ? ProcessTable.sockets(pid) : Set.of();
-      if (!sockets.isEmpty()) {
+          !serving.containsKey(pid) && isDue(pid) ? ProcessTable.sockets(pid) : Set.of();
+      if (!sockets.isEmpty() && serving.size() < MAX_SERVING) {
         table = table == null ? TcpTable.withHalfClosed(pid) : table;
         if (table.serves(sockets, clientPort.getAsInt())) {
-          serving.add(pid);
+          serving.put(pid, new ProcessDescriptor(pid));
         }
       }
     }
+    List<Integer> codes = new ArrayList<>();
     // The kernel's list of children may omit one while another exits.
-    return serving.removeIf(pid -> !isAlive(pid));
+    for (long pid : serving.keySet().stream().filter(it -> !isAlive(it)).toList()) {
+      try (ProcessDescriptor ended = serving.remove(pid)) {
+        ended.exitCode().ifPresent(codes::add);
+      }
+    }
+    return codes;
+  }
+
+  @Override
+  public void close() {
+    serving.values().forEach(ProcessDescriptor::close);
+    serving.clear();
   }
 
   private boolean isDue(long pid) {

@@ -26,27 +26,55 @@ final class WorkerPanicsTest {
           'T', "thread 'io' panicked at src/kv.rs:3:5:\ngap\n",
           'J', "Exception in thread \"main\" java.lang.Error: gap\n\tat Kv.main(Kv.java:3)\n");
 
-  /** A letter logs a trace, a dot is a poll, and x is a poll that finds a serving process gone. */
+  private static final Map<Character, List<Integer>> POLLS =
+      Map.of(
+          '.', List.of(),
+          '0', List.of(0),
+          '1', List.of(1),
+          '2', List.of(2),
+          'r', List.of(101),
+          'a', List.of(134),
+          'k', List.of(137),
+          's', List.of(139),
+          'p', List.of(141),
+          'm', List.of(0, 1, 139));
+
+  /**
+   * A capital letter logs a trace. Any other event is a poll, with the exit codes that it finds.
+   */
   @ParameterizedTest
   @CsvSource({
-    ".Gx., crash",
-    ".N.x., crash",
-    ".xR., crash",
-    ".Gx, crash",
-    "x.x.Gx., crash",
-    "Gx.Gx., crash crash",
-    "Gx.x., crash",
-    "Gx....N., crash warning",
+    ".G2., crash",
+    ".N.1., crash",
+    ".rR., crash",
+    ".G2, crash",
+    "2.2.G2., crash",
+    "G2.G2., crash crash",
+    "G2.2., crash",
+    "G2....N., crash warning",
     ".G., warning",
-    "G...x., warning",
-    "x.x.x.Gx., warning",
-    ".x., ''",
-    ".Jx., ''",
-    ".Tx., crash",
-    ".T., ''"
+    "G...2., warning",
+    "2.2.2.G2., warning",
+    "0.0.0.G2., crash",
+    ".G0., warning",
+    ".0N., warning",
+    ".Nk., warning",
+    ".Np., warning",
+    ".R1., warning",
+    ".2., ''",
+    ".J1., ''",
+    ".Tr., crash",
+    ".T0., ''",
+    ".T., ''",
+    ".s., crash",
+    ".a, crash",
+    ".Ga., crash",
+    ".m., crash",
+    "1.1.1.s., crash",
+    ".k.p.0., ''"
   })
-  void aPanicIsACrashIfAServingProcessEndsWithIt(String events, String expected, @TempDir Path node)
-      throws IOException {
+  void aServingProcessCrashesByASignalOrWithTheExitCodeOfAPanic(
+      String events, String expected, @TempDir Path node) throws IOException {
     Path log = Files.createFile(node.resolve("node.log"));
     WorkerPanics panics = new WorkerPanics(log, 0);
     for (int i = 0; i < events.length(); i++) {
@@ -54,15 +82,25 @@ final class WorkerPanicsTest {
       if (TRACES.containsKey(event)) {
         Files.writeString(log, TRACES.get(event), StandardOpenOption.APPEND);
       } else {
-        panics.poll(Optional.of(1L).filter(_ -> event == 'x'));
+        panics.poll(1, POLLS.get(event));
       }
     }
     panics.settle();
     assertThat(
-            panics.all(LogSection.whole(log), Optional.empty()).stream()
+            panics.all(LogSection.whole(log), Optional.empty(), Optional.empty()).stream()
                 .map(it -> it.afterNanos().isPresent() ? "crash" : "warning")
                 .collect(Collectors.joining(" ")))
         .isEqualTo(expected);
+  }
+
+  @Test
+  void aSignalThatAWrapperPassesOnIsOneCrash(@TempDir Path node) throws IOException {
+    LogSection log = LogSection.whole(Files.createFile(node.resolve("node.log")));
+    WorkerPanics panics = new WorkerPanics(log.output(), 0);
+    panics.poll(1, List.of(139));
+    panics.settle();
+    assertThat(panics.all(log, Optional.empty(), Optional.of(139))).isEmpty();
+    assertThat(panics.all(log, Optional.empty(), Optional.of(0))).hasSize(1);
   }
 
   @Test

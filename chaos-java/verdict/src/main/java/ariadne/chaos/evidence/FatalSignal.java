@@ -28,7 +28,7 @@ public enum FatalSignal {
     this.number = number;
   }
 
-  static Optional<FatalSignal> ofExitCode(int exitCode) {
+  public static Optional<FatalSignal> ofExitCode(int exitCode) {
     return Arrays.stream(values()).filter(it -> it.number == exitCode - EXIT_CODE_BASE).findFirst();
   }
 

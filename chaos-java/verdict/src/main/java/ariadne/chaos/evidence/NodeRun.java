@@ -31,15 +31,20 @@ public record NodeRun(
     Optional<FatalTrace> fatalTrace,
     Optional<List<ChildPanic>> panics) {
   /**
-   * A panic that the node's first process outlived.
+   * A panic or a fatal signal that the node's first process outlived.
    *
+   * @param trace empty only after a fatal signal
    * @param afterNanos present if it ended a process that served: how long the node had run by then
    * @param wroteAfterNanos the same for the node's last acknowledged write before it
+   * @param exitCode of the process that served
    */
   public record ChildPanic(
-      FatalTrace trace, Optional<Long> afterNanos, Optional<Long> wroteAfterNanos) {
+      Optional<FatalTrace> trace,
+      Optional<Long> afterNanos,
+      Optional<Long> wroteAfterNanos,
+      Optional<Integer> exitCode) {
     public ChildPanic(FatalTrace trace, Optional<Long> afterNanos) {
-      this(trace, afterNanos, Optional.empty());
+      this(Optional.of(trace), afterNanos, Optional.empty(), Optional.empty());
     }
   }
 
@@ -124,7 +129,8 @@ public record NodeRun(
                 it.afterNanos,
                 it.afterNanos
                     .flatMap(after -> own.apply(startNanos + after))
-                    .map(nanos -> nanos - startNanos));
+                    .map(nanos -> nanos - startNanos),
+                it.exitCode);
     return copy(
         own.apply(endNanos),
         reason,
@@ -178,10 +184,10 @@ public record NodeRun(
         write,
         nanos,
         RunEnd.STILL_RUNNING,
-        Optional.empty(),
+        panic.exitCode,
         "",
         List.of(),
-        Optional.of(panic.trace),
+        panic.trace,
         Optional.empty());
   }
 

@@ -283,7 +283,8 @@ public record FindingText(
     String text = "%s logged a panic, but the lab saw no serving process die of it: %s";
     return run.panics().orElse(List.of()).stream()
         .filter(it -> it.afterNanos().isEmpty())
-        .map(it -> text.formatted(run.node(), quoted(it.trace())));
+        .flatMap(it -> it.trace().stream())
+        .map(it -> text.formatted(run.node(), quoted(it)));
   }
 
   /** The message of a trace, with its source line. */

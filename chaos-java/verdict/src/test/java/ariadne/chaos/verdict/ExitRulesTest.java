@@ -325,6 +325,16 @@ final class ExitRulesTest {
   }
 
   @Test
+  void theFatalSignalOfAWorkerIsJudgedLikeThatOfANode() {
+    Scenario fault = new Scenario().running("n1", 99).childDied(139, 10.5);
+    assertThat(fault.verdict()).isEqualTo("invalid; proved fatal-signal n1");
+    assertThat(fault.sentence()).isEqualTo("n1 crashed with SIGSEGV at 10.5 s.");
+    Scenario abort =
+        new Scenario().fault(FaultKind.KILL, "n2", 10, 11).running("n1", 99).childDied(134, 10.5);
+    assertThat(abort.declaring("may-exit", "kill").verdict()).startsWith("valid; allowed");
+  }
+
+  @Test
   void thePanicOfAProcessThatDidNotServeIsAWarning() {
     Scenario helper = new Scenario().running("n1", 99).childPanicked(-1);
     assertThat(helper.verdict()).isEqualTo("valid");

@@ -131,6 +131,16 @@ final class Scenario {
     return this;
   }
 
+  /** A serving process of n1 died of a signal without a trace, and its supervisor lives on. */
+  Scenario childDied(int exitCode, double at) {
+    NodeRun run = runs.removeLast();
+    Optional<Long> after = Optional.of(nanos(at) - run.startNanos());
+    NodeRun.ChildPanic crash =
+        new NodeRun.ChildPanic(Optional.empty(), after, Optional.empty(), Optional.of(exitCode));
+    runs.add(run.withPanics(List.of(crash)));
+    return this;
+  }
+
   /** The lab stopped n1 with SIGTERM. */
   Scenario stopped(int code, double at) {
     runs.add(run("n1", -1, at - 0.01, at, RunEnd.STOPPED_BY_LAB, Optional.of(code)));
