@@ -25,8 +25,8 @@ final class RecordedVerdictsTest {
       textBlock =
 """
 # recording | verdict | its text has | and lacks
-deadlock-all | UNKNOWN | only when a fault restarted n3 | peers answered
-deadlock-primary | UNKNOWN | only when a fault restarted n3 | peers answered
+deadlock-all | UNKNOWN | after a fault restarted n3. If a failover may | peers answered
+deadlock-primary | UNKNOWN | after a fault restarted n3. If a failover may | peers answered
 late-joiner | INVALID | n3 did not recover after it was killed | not every node
 missing-fsync | INVALID | the directory entry of store.wal | for 0.0 s
 silent-tool | UNKNOWN | prints nothing if it gets no answer | Not linearizable

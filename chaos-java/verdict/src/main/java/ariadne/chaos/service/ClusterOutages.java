@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * Finds an outage of the whole cluster that only the restart of a node ended. No peer works as a
- * witness, so it must be longer than a fault, and than each outage that ended by itself.
+ * witness, so it must be longer than a fault, and than each outage that ended by itself. A slow
+ * failover with a kill in its second half leaves the same record, so this is only a suspicion.
  *
  * @param runs each node's in the order of their starts
  * @param faultNanos how long the test expects a failover to take at most

@@ -150,9 +150,9 @@ public record FindingText(
           outage(it)
               + (it.type() == OutageType.CURED
                   ? it.failures() == 0
-                      ? ". The cluster recovered only when a fault restarted "
+                      ? ". The cluster recovered after a fault restarted "
                           + labels(it.nodes().subList(0, 1))
-                          + "."
+                          + ". If a failover may take that long, raise --fault-seconds."
                       : ", while its peers answered. It recovered only when a fault restarted it."
                   : ". Even without the fault windows, that is longer than --start-seconds.");
       case QuoteBasis quote ->

@@ -30,6 +30,7 @@ final class ClusterOutagesTest {
   private final List<TimeSpan> stalls = new ArrayList<>();
 
   private long recoveredMillis = END;
+  private long faultMillis = 5000;
 
   private static TimeSpan span(long from, long to) {
     return new TimeSpan(from * MILLI, to * MILLI);
@@ -84,7 +85,7 @@ final class ClusterOutagesTest {
             END * MILLI,
             new TimeScale(0, 0));
     return new ClusterOutages(
-            quorum, new FaultWindows(faults), new LabDelays(stalls), runs, 5000 * MILLI)
+            quorum, new FaultWindows(faults), new LabDelays(stalls), runs, faultMillis * MILLI)
         .cured(ops, NODES, recoveredMillis * MILLI);
   }
 
@@ -110,6 +111,21 @@ final class ClusterOutagesTest {
   void itMustOutlastTheOtherFailovers(long failoverMillis, boolean isFound) {
     deadlock(13_000, 13_700);
     outages.add(span(30_000, 30_000 + failoverMillis));
+    assertThat(cured().isPresent()).isEqualTo(isFound);
+  }
+
+  /** The same record fits a deadlock that the kill cured, followed by a failover of 8 s. */
+  @ParameterizedTest
+  @CsvSource({"5000, false, true", "20000, false, false", "5000, true, false"})
+  void aSlowFailoverWithAKillInItIsSuspectedUnlessDeclaredOrRepeated(
+      long fault, boolean isRepeated, boolean isFound) {
+    faultMillis = fault;
+    kill("n1", 1000, 2000, 2100);
+    kill("n3", 13_000, 13_500, 13_600);
+    outages.add(span(1000, 21_000));
+    if (isRepeated) {
+      outages.add(span(30_000, 50_000));
+    }
     assertThat(cured().isPresent()).isEqualTo(isFound);
   }
 
