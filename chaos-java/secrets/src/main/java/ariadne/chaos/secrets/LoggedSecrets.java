@@ -17,9 +17,11 @@ final class LoggedSecrets {
   private static final Pattern LEAD =
       Pattern.compile(
           """
-          (?x) (?<![\\w.-]) ([A-Za-z-][\\w.-]*+) (?: ://[^\\s:/@"]{0,99}+: (?=([^\\s/"]{1,200})@)
-            | (?:\\\\*+["'])?+ [\\ \\t]*+ (=>?|:|%3[AD]) [\\ \\t]*+ | (?<=[a-z])\\ ++(?=[^\\s-]) )
-          """);
+          (?x) (?<![\\w.-]) ([A-Za-z-][\\w.-]*+)
+          (?: :// (?!\\[[\\p{XDigit}:.]++]) [^\\s:/@"]{0,99}+ : (?!%s) (?=([^\\s/"]{1,200})@)
+            | (?:\\\\*+["'])?+ [\\ \\t]*+ (=>?|:|%%3[AD]) [\\ \\t]*+ | (?<=[a-z])\\ ++(?=[^\\s-]) )
+          """
+              .formatted(UrlPasswords.PORT));
 
   private static final Pattern VALUE =
       Pattern.compile(

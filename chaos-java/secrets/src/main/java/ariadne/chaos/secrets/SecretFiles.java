@@ -71,13 +71,18 @@ public final class SecretFiles {
       throws IOException {
     Map<Long, Integer> ranges = new TreeMap<>();
     try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
-      for (long offset = 0, size = in.length(); offset < size; offset += CHUNK_BYTES) {
+      for (long offset = 0, size = in.length(); offset < size; ) {
         byte[] chunk = new byte[(int) Math.min(size - offset, CHUNK_BYTES + OVERLAP_BYTES)];
         in.seek(offset);
         in.readFully(chunk);
-        for (SecretPlace place : finder.apply(new String(chunk, ISO_8859_1))) {
+        String text = new String(chunk, ISO_8859_1);
+        for (SecretPlace place : finder.apply(text)) {
           ranges.merge(offset + place.start(), place.end() - place.start(), Math::max);
         }
+        // A chunk begins at a blank if it can, since the rest of "bypass" would name a secret.
+        int blank =
+            Math.max(text.lastIndexOf(' ', CHUNK_BYTES), text.lastIndexOf('\n', CHUNK_BYTES));
+        offset += blank > CHUNK_BYTES / 2 && text.length() > CHUNK_BYTES ? blank : CHUNK_BYTES;
       }
     }
     return ranges;

@@ -17,15 +17,18 @@ final class UrlPasswords {
           (?= ( \\{ (?:[^}]++|}})*+ } | (?:"(?:[^"\\\\]++|\\\\.)*+")++ | (?:'[^']*')++ | ) )
           """);
 
-  /** {@code //user:password@}, unless that is a port and parameters; Oracle's user/password@. */
+  /** What follows the colon after a host: a port, and then parameters or another host. */
+  static final String PORT = "(?:\\d+|\\$\\{?LAB_\\w+}?)(?:[/;?:\\\\][^@]{0,200}=|,)";
+
+  /** {@code //user:password@}, or Oracle's {@code user/password@}. */
   private static final Pattern USER_INFO =
       Pattern.compile(
           """
-          (?isx) (?: //(?:\\[(?![\\p{XDigit}:.]+[]%]))? (?:[^/;?@=]*,)?? [^/:;?=\\[,]* :
-                     (?! (?:\\d+|\\$\\{?LAB_\\w+}?) (?:[/;?:\\\\][^@]*=|,) )
+          (?isx) (?: //(?:\\[(?![\\p{XDigit}:.]+[]%%]))? (?:[^/;?@=]*,)?? [^/:;?=\\[,]* : (?!%s)
                    | :(?:thin|oci8?): (?:"[^"]*"|[^/@]*) / )
           (.+) @
-          """);
+          """
+              .formatted(PORT));
 
   private UrlPasswords() {}
 

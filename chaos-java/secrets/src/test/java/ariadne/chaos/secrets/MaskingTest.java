@@ -89,6 +89,7 @@ final class MaskingTest {
         "token=expired auth=none secret=/run/secrets/db token: 30s",
         "password=<redacted> password = [hidden] password=***",
         "{\"initial-cluster-token\":\"etcd-cluster\",\"key\":\"k8f3a1c9e\"}",
+        "peers tcp://n1:80,n2@rack http://[::1]:80?mail=a@b jdbc:x://n1:1433;user=a@b",
         "TokenManager: Broker1 started at http://127.0.0.1:80/a@b"
       })
   void theEvidenceInALogStaysReadable(String line) {
