@@ -51,7 +51,7 @@ final class LoggedSecrets {
     for (Matcher lead = LEAD.matcher(log); lead.find(); ) {
       String name = lead.group(1);
       if (lead.group(2) != null) {
-        places.add(new SecretPlace(lead.start(2), lead.end(2), SecretPlace.PASSWORD));
+        places.add(SecretPlace.of(lead, 2, SecretPlace.PASSWORD));
       } else if (lead.end() >= next
           && (lead.group(3) != null || name.startsWith("-"))
           && names.computeIfAbsent(name, SecretNames::saysSecret)
@@ -60,7 +60,7 @@ final class LoggedSecrets {
               .lookingAt()) {
         next = value.end();
         if (isSecret(name, value.group(2), !":".equals(lead.group(3)) || value.group(1) != null)) {
-          places.add(new SecretPlace(value.start(2), value.end(2), name));
+          places.add(SecretPlace.of(value, 2, name));
         }
       }
     }

@@ -28,21 +28,21 @@ final class SecretFinder {
       Pattern.compile("(?s)(\\\\*[\"'])(.*?(?<!\\\\)(?:\\\\\\\\)*)\\1|(\\[)([^]]*)]");
   private static final Pattern AUTH_SCHEME = Pattern.compile("(?i)(bearer|basic|token) +");
 
-  /** Each has a name and a value: XML, a list of arguments, SQL, and a token with its scheme. */
+  /**
+   * Each has a name, which is empty for a password, and a value: XML, a list of arguments, SQL, a
+   * token with its scheme, and {@code user:password@host} as Go's MySQL driver has it.
+   */
   private static final List<Pattern> PAIRS =
       List.of(
           Pattern.compile("<([\\w.-]+)>([^<]+)</"),
           Pattern.compile("(--[\\w.-]+)[\"'],\\s*[\"']([^\"']+)"),
           Pattern.compile("(?i)\\b(password)\\s+'((?:[^']++|'')++)'"),
           Pattern.compile("(?i)\\bidentified\\s+(?:with\\s+\\w+\\s+)?by\\s+()'((?:[^']++|'')++)'"),
-          Pattern.compile("\\b(Bearer) +([\\w.~+/=-]+)"));
+          Pattern.compile("\\b(Bearer) +([\\w.~+/=-]+)"),
+          Pattern.compile("(?:^|[=\\s])(?!jdbc:)[\\w.-]+:(?!//)()(\\S+)@(?!sha256:)[\\w$(\\[/]"));
 
   private static final Pattern URL = Pattern.compile("(?s)^\\w[\\w+.-]*://.*|(?:jdbc:|://)\\S+");
   private static final Pattern TOKEN_AS_USER = Pattern.compile("://([^/:@\\s]+)@");
-
-  /** As Go's MySQL driver has it, or without a scheme: {@code user:password@host}. */
-  private static final Pattern BARE_LOGIN =
-      Pattern.compile("(?:^|[=\\s])(?!jdbc:)[\\w.-]+:(?!//)(\\S+)@(?!sha256:)[\\w$(\\[/]");
 
   /** The one-letter flag for the password, and the programs that have it. */
   private static final Map<String, Pattern> SHORT_FLAGS =
@@ -170,8 +170,7 @@ final class SecretFinder {
     return PAIRS.stream()
         .flatMap(pair -> pair.matcher(text).results())
         .filter(it -> it.group(1).isEmpty() || SecretNames.isSecret(it.group(1), it.group(2)))
-        .map(it ->
-            new SecretPlace(it.start(2), it.end(2), it.group(1).isEmpty() ? PASSWORD : it.group(1)))
+        .map(it -> SecretPlace.of(it, 2, it.group(1)))
         .toList();
   }
 
@@ -179,27 +178,16 @@ final class SecretFinder {
     List<SecretPlace> places = new ArrayList<>();
     for (Matcher url = URL.matcher(text); url.find(); ) {
       String found = url.group();
-      places.addAll(
-          shifted(
-              found.startsWith("jdbc:")
-                  ? inDatabaseUrl(found)
-                  : SecretPlace.of(UrlPasswords.beforeHost(found)),
-              url.start()));
+      List<SecretPlace> inUrl =
+          found.startsWith("jdbc:") ? UrlPasswords.find(found) : UrlPasswords.beforeHost(found);
+      places.addAll(shifted(inUrl, url.start()));
     }
     TOKEN_AS_USER
         .matcher(text)
         .results()
         .filter(it -> SecretNames.isSecret("key", it.group(1)))
-        .forEach(it -> places.add(new SecretPlace(it.start(1), it.end(1), "token")));
-    BARE_LOGIN
-        .matcher(text)
-        .results()
-        .forEach(it -> places.add(new SecretPlace(it.start(1), it.end(1), PASSWORD)));
+        .forEach(it -> places.add(SecretPlace.of(it, 1, "token")));
     return places;
-  }
-
-  static List<SecretPlace> inDatabaseUrl(String url) {
-    return SecretPlace.of(UrlPasswords.find(url));
   }
 
   /** Parameters, headers, and the fields of JSON and YAML. */

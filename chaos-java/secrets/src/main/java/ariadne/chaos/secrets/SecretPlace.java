@@ -4,6 +4,7 @@ import ariadne.chaos.shell.DecodedText;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.regex.MatchResult;
 
 /**
  * The range of a text that holds a secret.
@@ -12,6 +13,11 @@ import java.util.List;
  */
 record SecretPlace(int start, int end, String name) {
   static final String PASSWORD = "password";
+
+  /** A group of a match. Without a name, it is a password. */
+  static SecretPlace of(MatchResult found, int group, String name) {
+    return new SecretPlace(found.start(group), found.end(group), name.isEmpty() ? PASSWORD : name);
+  }
 
   /** A password for each run of set bits. */
   static List<SecretPlace> of(BitSet secret) {

@@ -47,7 +47,7 @@ public enum SecretSyntax {
     return switch (this) {
       case COMMAND -> finder.inCommand(value);
       case REQUEST -> finder.inRequest(value);
-      case DATABASE_URL -> SecretFinder.inDatabaseUrl(value);
+      case DATABASE_URL -> UrlPasswords.find(value);
       case VARIABLE -> finder.inVariable(value);
       case HEADER ->
           HEADER_LINE
@@ -55,7 +55,7 @@ public enum SecretSyntax {
               .results()
               .filter(it -> !it.group(2).contains("${" + Secrets.PREFIX))
               .filter(it -> SecretNames.isSecretHeader(it.group(1), it.group(2)))
-              .map(it -> List.of(new SecretPlace(it.start(2), it.end(2), it.group(1))))
+              .map(it -> List.of(SecretPlace.of(it, 2, it.group(1))))
               .findFirst()
               .orElseGet(() -> finder.inText(value));
       case WORDS -> inWords(value);

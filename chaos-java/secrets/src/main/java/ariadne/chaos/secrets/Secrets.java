@@ -1,5 +1,7 @@
 package ariadne.chaos.secrets;
 
+import static ariadne.chaos.secrets.SecretFinder.OUTERMOST;
+
 import ariadne.chaos.secrets.SecretMask.KnownSecret;
 import ariadne.chaos.secrets.SecretMask.Rarity;
 import ariadne.chaos.shell.DecodedText;
@@ -58,30 +60,24 @@ public final class Secrets {
   private static final Map<String, String> VARIABLES = new HashMap<>();
   private static boolean knowsEnvironment;
 
-  /** The value of an option, or an argument, from this offset of the word at that index. */
-  private record OptionValue(
-      int index, int offset, SecretSyntax syntax, List<SecretPlace> places) {}
+  private interface ValueRewriter {
+    String rewrite(String value, List<SecretPlace> places, SecretSyntax syntax);
+  }
 
   private Secrets() {}
 
   /** The arguments of a command of the lab, with references in place of their secrets. */
   public static synchronized List<String> hideArguments(List<String> words) {
-    noticeEnvironment();
-    List<OptionValue> values = optionValues(words);
-    for (OptionValue value : values) {
-      notice(words.get(value.index).substring(value.offset), value.places, value.syntax);
+    if (!knowsEnvironment) { // The database inherits the lab's variables, and may print them.
+      knowsEnvironment = true;
+      new TreeMap<>(System.getenv()).forEach(Secrets::noticeVariable);
     }
-    List<String> hidden = new ArrayList<>(words);
-    for (OptionValue value : values) {
-      String word = words.get(value.index);
-      String text = hide(word.substring(value.offset), value.places, value.syntax);
-      hidden.set(value.index, word.substring(0, value.offset) + text);
-    }
-    return hidden;
+    return rewritten(rewritten(words, Secrets::notice), Secrets::hide);
   }
 
-  private static List<OptionValue> optionValues(List<String> words) {
-    List<OptionValue> values = new ArrayList<>();
+  /** Applies a function to the value of each option, and to each other word. */
+  private static List<String> rewritten(List<String> words, ValueRewriter rewriter) {
+    List<String> result = new ArrayList<>(words);
     List<String> arguments = new ArrayList<>();
     boolean hasEnded = false;
     for (int i = 0; i < words.size(); i++) {
@@ -93,8 +89,7 @@ public final class Secrets {
         hasEnded = true;
       } else if (!hasValue || SecretSyntax.of(option, "") == SecretSyntax.NONE) {
         // Only an error message can quote a secret here, as in "unknown option --password=...".
-        values.add(
-            new OptionValue(i, 0, SecretSyntax.NONE, SecretFinder.OUTERMOST.inArgument(words, i)));
+        rewriter.rewrite(words.get(i), OUTERMOST.inArgument(words, i), SecretSyntax.NONE);
       } else {
         int offset = hasEnded || parts.length < 2 ? 0 : parts[0].length() + 1;
         i += hasEnded || parts.length == 2 ? 0 : 1;
@@ -103,12 +98,12 @@ public final class Secrets {
         List<SecretPlace> places = syntax.find(value);
         if (option.equals("argument")) {
           arguments.add(value);
-          places = SecretFinder.OUTERMOST.inArgument(arguments, arguments.size() - 1);
+          places = OUTERMOST.inArgument(arguments, arguments.size() - 1);
         }
-        values.add(new OptionValue(i, offset, syntax, places));
+        result.set(i, words.get(i).substring(0, offset) + rewriter.rewrite(value, places, syntax));
       }
     }
-    return values;
+    return result;
   }
 
   /** A command line that an earlier release stored, or a user wrote, as it may be printed. */
@@ -150,8 +145,7 @@ public final class Secrets {
   public static synchronized String hide(String option, String value) {
     SecretSyntax syntax = SecretSyntax.of(option, value);
     List<SecretPlace> places = syntax.find(value);
-    notice(value, places, syntax);
-    return hide(value, places, syntax);
+    return hide(notice(value, places, syntax), places, syntax);
   }
 
   private static String hide(String text, List<SecretPlace> found, SecretSyntax syntax) {
@@ -174,7 +168,7 @@ public final class Secrets {
     }
     String result = hidden + text.substring(done);
     KnownSecrets.addPrinted(result);
-    return syntax == SecretSyntax.NONE ? text : result;
+    return result;
   }
 
   /** The occurrences of secrets that other options or the environment have named. */
@@ -236,7 +230,8 @@ public final class Secrets {
     return "${" + variable + "}";
   }
 
-  private static void notice(String text, List<SecretPlace> places, SecretSyntax syntax) {
+  /** Masks these places from now on, and returns the text. */
+  private static String notice(String text, List<SecretPlace> places, SecretSyntax syntax) {
     PUBLIC.matcher(text).results().forEach(it -> KnownSecrets.declarePublic(it.group(1)));
     for (SecretPlace place : joined(text, places, syntax)) {
       String value = place.in(text);
@@ -247,19 +242,12 @@ public final class Secrets {
         KnownSecrets.add(new KnownSecret(ShellText.unescaped(value, quote), place.name(), lead));
       }
     }
+    return text;
   }
 
   /** Masks from now on the secrets in this text. */
   static synchronized void notice(String text, SecretSyntax syntax) {
     notice(text, syntax.find(text), syntax);
-  }
-
-  /** The database inherits the lab's variables, and may print them. */
-  private static void noticeEnvironment() {
-    if (!knowsEnvironment) {
-      knowsEnvironment = true;
-      new TreeMap<>(System.getenv()).forEach(Secrets::noticeVariable);
-    }
   }
 
   private static void noticeVariable(String name, String value) {

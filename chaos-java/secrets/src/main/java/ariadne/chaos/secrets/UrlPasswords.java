@@ -1,6 +1,9 @@
 package ariadne.chaos.secrets;
 
+import static ariadne.chaos.secrets.SecretPlace.PASSWORD;
+
 import java.util.BitSet;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -32,9 +35,10 @@ final class UrlPasswords {
 
   private UrlPasswords() {}
 
-  /** Returns the positions of all characters that may belong to a password. */
-  static BitSet find(String url) {
-    BitSet secret = beforeHost(url);
+  /** Covers all characters that may belong to a password. */
+  static List<SecretPlace> find(String url) {
+    BitSet secret = new BitSet();
+    beforeHost(url).forEach(it -> secret.set(it.start(), it.end()));
     for (Matcher found = PARAMETER.matcher(url); found.find(); ) {
       boolean isInParentheses = url.lastIndexOf('(', found.start()) >= 0;
       Matcher end = Pattern.compile(terminator(found.group(1), isInParentheses)).matcher(url);
@@ -45,14 +49,12 @@ final class UrlPasswords {
         secret.set(found.end(), found.end() + value.length());
       }
     }
-    return secret;
+    return SecretPlace.of(secret);
   }
 
   /** The same without the URL's parameters. */
-  static BitSet beforeHost(String url) {
-    BitSet secret = new BitSet();
-    USER_INFO.matcher(url).results().forEach(found -> secret.set(found.start(1), found.end(1)));
-    return secret;
+  static List<SecretPlace> beforeHost(String url) {
+    return USER_INFO.matcher(url).results().map(it -> SecretPlace.of(it, 1, PASSWORD)).toList();
   }
 
   /** A value ends at the kind of separator that precedes its name. Other kinds are part of it. */
