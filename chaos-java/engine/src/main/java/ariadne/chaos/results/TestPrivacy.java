@@ -2,6 +2,7 @@ package ariadne.chaos.results;
 
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 
+import ariadne.chaos.lab.DataFolders;
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.RunNote;
 import ariadne.chaos.report.RunNote.NotePriority;
@@ -13,7 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.IORunnable;
@@ -23,11 +26,8 @@ import org.apache.commons.io.function.IORunnable;
  * {@link PrivateData}, and the directory has only links until {@link #mask} copies the logs.
  */
 public record TestPrivacy(Path test) {
-  /** What is below such a directory belongs to the database, even if it is named like a log. */
-  private static final Pattern DATA =
-      Pattern.compile(
-          "(.*/)?(data(-before-\\d+)?|after-cut|calibration|state|shared"
-              + "|disks[^/]*|image-\\w+|root|layer)");
+  /** Like the {@link DataFolders}: those of the calibration, and a crash test's kept states. */
+  private static final Set<String> OTHER_DATA = Set.of("calibration", "state");
 
   private static final Pattern LOG =
       Pattern.compile(".*([.]log|/printed[.]txt|/log-files/[^/]*(?<![.]times))");
@@ -89,7 +89,9 @@ public record TestPrivacy(Path test) {
   /** The directories and links at the top, apart from the mount of the lab's disks. */
   public List<Path> directories() throws IOException {
     try (Stream<Path> entries = Files.list(test)) {
-      return entries.filter(it -> !it.endsWith("disks") && Files.isDirectory(it)).toList();
+      return entries
+          .filter(it -> !it.endsWith(DataFolders.DISKS) && Files.isDirectory(it))
+          .toList();
     }
   }
 
@@ -136,8 +138,10 @@ public record TestPrivacy(Path test) {
     }
   }
 
+  /** Without the data of the database, even if a file there is named like a log. */
   private static Stream<Path> files(Path directory) {
-    return SecretFiles.below(directory, it -> matches(DATA, directory, it)).stream();
+    Predicate<String> isData = name -> DataFolders.contains(name) || OTHER_DATA.contains(name);
+    return SecretFiles.below(directory, it -> isData.test(it.getFileName().toString())).stream();
   }
 
   private static boolean matches(Pattern pattern, Path directory, Path file) {

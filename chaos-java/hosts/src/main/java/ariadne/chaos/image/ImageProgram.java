@@ -1,5 +1,6 @@
 package ariadne.chaos.image;
 
+import ariadne.chaos.lab.DataFolders;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.lab.NodeIo;
@@ -152,7 +153,7 @@ public final class ImageProgram implements NodeProgram {
   public void prepare(NodeContext node) throws IOException {
     place.prepare(node);
     // An upgrade brings a second image, and gives the node a new layer.
-    String name = "image-" + Integer.toHexString(image.config().layers().hashCode());
+    String name = DataFolders.IMAGE + Integer.toHexString(image.config().layers().hashCode());
     Path unpacked = node.settings().directory().resolve(name);
     boolean isFirst = !Files.exists(unpacked);
     if (isFirst) {
@@ -160,7 +161,7 @@ public final class ImageProgram implements NodeProgram {
     }
     SystemTool.runLong(node.directory(), List.of("/bin/sh", "-c", MOUNT_ROOT, name));
     if (isFirst) {
-      requireWalls(new ImageTree(node.directory().resolve("root"), IdRange.here()));
+      requireWalls(new ImageTree(node.directory().resolve(DataFolders.IMAGE_ROOT), IdRange.here()));
     }
   }
 
@@ -199,7 +200,8 @@ public final class ImageProgram implements NodeProgram {
 
   @Override
   public List<String> startCommand(NodeContext node) {
-    ImageTree tree = new ImageTree(node.directory().resolve("root"), IdRange.here());
+    ImageTree tree =
+        new ImageTree(node.directory().resolve(DataFolders.IMAGE_ROOT), IdRange.here());
     try {
       ImageUser user = ImageUser.find(image.config().user(), tree);
       Map<String, String> known = known(node);
@@ -287,7 +289,7 @@ public final class ImageProgram implements NodeProgram {
   /** Names the largest files that the node has written to its own layer. */
   @Override
   public String dataHint(NodeContext node, Instant since) {
-    Path layer = node.directory().resolve("layer/files");
+    Path layer = node.directory().resolve(DataFolders.IMAGE_LAYER).resolve("files");
     BiPredicate<Path, BasicFileAttributes> isWritten =
         (path, file) ->
             file.isRegularFile()

@@ -14,9 +14,6 @@ import java.util.stream.Stream;
  * then nobody can see any more what the node found.
  */
 public final class CutDisks {
-  /** In the folder of a node. */
-  public static final String FOLDER = "after-cut";
-
   /** A copy of more would keep the node away for long. */
   private static final long MOST_BYTES = 1L << 30;
 
@@ -31,8 +28,8 @@ public final class CutDisks {
 
   /** Copies the disk of a dead node. */
   public void keep(String node, DiskControl control) throws IOException {
-    Path copy = test.resolve(node).resolve(FOLDER);
-    Path links = test.resolve(node).resolve(FOLDER + ".links");
+    Path copy = test.resolve(node).resolve(DataFolders.AFTER_CUT);
+    Path links = test.resolve(node).resolve(DataFolders.AFTER_CUT + ".links");
     FileTrees.delete(copy);
     control.export(node, links);
     if (bytes(links) <= MOST_BYTES) {
@@ -62,7 +59,7 @@ public final class CutDisks {
   /** Whoever lost nothing needs no copies. */
   public void delete(List<String> nodes) throws IOException {
     for (String node : nodes) {
-      FileTrees.delete(test.resolve(node).resolve(FOLDER));
+      FileTrees.delete(test.resolve(node).resolve(DataFolders.AFTER_CUT));
     }
   }
 }

@@ -35,7 +35,6 @@ public record ShellProgram(
     Optional<Path> folder,
     NodeIo io)
     implements NodeProgram {
-  private static final String SHARED = "shared";
   private static final Pattern OWN_PORT = Pattern.compile("\\$\\{?LAB_IP\\b}?:(\\d{1,5})\\b");
 
   public ShellProgram {
@@ -62,7 +61,7 @@ public record ShellProgram(
               + "; use $LAB_LISTEN and $LAB_PEERS, which have a port for each node");
     }
     Files.createDirectories(node.data());
-    Files.createDirectories(node.settings().directory().resolve(SHARED));
+    Files.createDirectories(node.settings().directory().resolve(DataFolders.SHARED));
   }
 
   @Override
@@ -88,7 +87,8 @@ public record ShellProgram(
     environment.put("LAB_DATA", disk.resolve(node.data().getFileName()).toString());
     environment.put("LAB_CLOCK", directory.resolve(node.labClock().getFileName()).toString());
     environment.put(
-        "LAB_SHARED", PlainPath.of(node.settings().directory()).resolve(SHARED).toString());
+        "LAB_SHARED",
+        PlainPath.of(node.settings().directory()).resolve(DataFolders.SHARED).toString());
     if (node.joinId() > 0) {
       environment.put("LAB_JOIN", "yes");
     }

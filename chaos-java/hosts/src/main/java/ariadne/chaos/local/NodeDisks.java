@@ -3,6 +3,7 @@ package ariadne.chaos.local;
 import ariadne.chaos.evidence.NodeRun;
 import ariadne.chaos.lab.CutDisks;
 import ariadne.chaos.lab.DataDisks;
+import ariadne.chaos.lab.DataFolders;
 import ariadne.chaos.lab.FaultCapability;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabSettings;
@@ -47,8 +48,6 @@ final class NodeDisks implements AutoCloseable {
   private static final Logger LOG = LogManager.getLogger(NodeDisks.class);
 
   /** The folder of a node that its programs know. */
-  private static final String DATA = "data";
-
   private static final long POLL_MILLIS = 200;
 
   /** A pattern that no path matches: each ends with a name. */
@@ -119,8 +118,10 @@ final class NodeDisks implements AutoCloseable {
   /** Where the node has its data; after the end, where the user finds it. */
   Path data(String node) {
     Path disk =
-        process == null || closed ? settings.directory() : settings.directory().resolve("disks");
-    return disk.resolve(node).resolve(DATA);
+        process == null || closed
+            ? settings.directory()
+            : settings.directory().resolve(DataFolders.DISKS);
+    return disk.resolve(node).resolve(DataFolders.DATA);
   }
 
   Map<FaultKind, FaultCapability> capabilities() {
@@ -177,7 +178,7 @@ final class NodeDisks implements AutoCloseable {
         files.put(
             node,
             ask(control -> control.unforced(node)).stream()
-                .map(file -> file.below(DATA + "/"))
+                .map(file -> file.below(DataFolders.DATA + "/"))
                 .toList());
       }
     }
@@ -356,7 +357,7 @@ final class NodeDisks implements AutoCloseable {
       if (process != null) {
         FileTrees.delete(settings.directory().resolve("disks.store"));
         Files.deleteIfExists(settings.directory().resolve("disks.socket"));
-        Files.deleteIfExists(settings.directory().resolve("disks"));
+        Files.deleteIfExists(settings.directory().resolve(DataFolders.DISKS));
         Path log = settings.directory().resolve("disks.log");
         if (Files.size(log) == 0) {
           Files.delete(log);

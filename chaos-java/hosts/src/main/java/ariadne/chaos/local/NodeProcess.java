@@ -4,6 +4,7 @@ import ariadne.chaos.clock.NodeWallClock;
 import ariadne.chaos.clock.ProcessClocks;
 import ariadne.chaos.clock.StartTracer;
 import ariadne.chaos.lab.DataDisks;
+import ariadne.chaos.lab.DataFolders;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.lab.LabSettings;
 import ariadne.chaos.lab.LocalhostPorts;
@@ -422,7 +423,7 @@ final class NodeProcess {
     try {
       Files.deleteIfExists(formattedMarker());
       if (Files.exists(data)) {
-        Files.move(data, data.resolveSibling("data-before-" + newId));
+        Files.move(data, data.resolveSibling(DataFolders.FORMER_DATA + newId));
       }
       program.prepare(context());
     } catch (IOException e) {

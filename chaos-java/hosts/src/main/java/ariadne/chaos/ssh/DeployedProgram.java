@@ -1,6 +1,7 @@
 package ariadne.chaos.ssh;
 
 import ariadne.chaos.lab.ClientCertificate;
+import ariadne.chaos.lab.DataFolders;
 import ariadne.chaos.lab.LabException;
 import ariadne.command.ShellQuotes;
 import java.io.ByteArrayInputStream;
@@ -269,7 +270,7 @@ final class DeployedProgram implements RemoteProgram {
   public void fetch(Path directory) {
     machine.fetchTail(CONFIG, 0, directory.resolve("node.properties"));
     if (formatted) {
-      machine.fetch(HOME + "/data", directory.resolve("data"));
+      machine.fetch(HOME + "/data", directory.resolve(DataFolders.DATA));
     }
   }
 
