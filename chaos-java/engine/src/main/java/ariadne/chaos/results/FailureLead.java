@@ -222,7 +222,7 @@ public record FailureLead(
     long since = Math.min(run.startNanos(), finding.fault().map(it -> it.startNanos()).orElse(end));
     String what =
         run.end() == NodeRun.RunEnd.STILL_RUNNING
-            ? "lost a serving process to a panic"
+            ? "lost a serving process to " + run.signal().map(Enum::name).orElse("a panic")
             : "exited with " + FindingText.ending(run);
     NodeRequest exit = new NodeRequest(run.node(), new TimeSpan(end, end), RequestName.IMPLIED);
     return new FailureLead(
