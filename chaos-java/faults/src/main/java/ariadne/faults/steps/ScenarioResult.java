@@ -34,6 +34,10 @@ public record ScenarioResult(
       this.phrase = phrase;
     }
 
+    public String phrase() {
+      return phrase;
+    }
+
     /** Whether another attempt may do better. */
     public boolean isCurable() {
       return compareTo(MISSED) >= 0 && compareTo(UNFINISHED) <= 0;
