@@ -27,8 +27,13 @@ public record PlayedSteps(List<ScenarioResult> attempts, String text, Optional<D
     return attempts.stream().filter(it -> it.outcome() == ScenarioOutcome.HAPPENED).count();
   }
 
-  /** The best attempt at each scenario. One counts only if all its faults took effect. */
+  /** The best attempt at each scenario. */
   public static List<ScenarioResult> scenarios(RecordedTest test) {
+    return ScenarioResult.best(judgedAttempts(test));
+  }
+
+  /** Every attempt. One counts only if all its faults took effect. */
+  public static List<ScenarioResult> judgedAttempts(RecordedTest test) {
     long[] idleNanos =
         LongStream.concat(
                 test.skippedFaults().stream().mapToLong(SkippedFault::dueNanos),
@@ -36,13 +41,12 @@ public record PlayedSteps(List<ScenarioResult> attempts, String text, Optional<D
                     .filter(fault -> !EffectRule.isMetBy(fault, test.links()))
                     .mapToLong(FaultRecord::startNanos))
             .toArray();
-    return ScenarioResult.best(
-        test.nemesis().steps().attempts.stream()
-            .map(it ->
-                it.outcome().compareTo(ScenarioOutcome.INEFFECTIVE) < 0
-                        && LongStream.of(idleNanos).anyMatch(at -> it.includes(at / 1_000_000))
-                    ? it.with(ScenarioOutcome.INEFFECTIVE)
-                    : it)
-            .toList());
+    return test.nemesis().steps().attempts.stream()
+        .map(it ->
+            it.outcome().compareTo(ScenarioOutcome.INEFFECTIVE) < 0
+                    && LongStream.of(idleNanos).anyMatch(at -> it.includes(at / 1_000_000))
+                ? it.with(ScenarioOutcome.INEFFECTIVE)
+                : it)
+        .toList();
   }
 }

@@ -123,7 +123,8 @@ public final class ReportBuilder {
             nodes,
             List.of(
                 PhaseMark.workloadEnd(test.workedNanos()),
-                PhaseMark.finalReads(result.recorded().finalReads().startNanos()))),
+                PhaseMark.finalReads(result.recorded().finalReads().startNanos())),
+            ReportedScenarios.of(result)),
         timeline);
   }
 

@@ -32,6 +32,7 @@ final class PageData {
     tree.put("allPoints", operations.stream().filter(OperationSpan::returned).count());
     tree.put("windows", windows(ThroughputWindows.of(operations, endNanos)));
     tree.put("faults", bands.stream().map(PageData::fault).toList());
+    tree.put("scenarios", new ScenarioViews(page.scenarios()).band());
     tree.put("phases", page.phases().stream().map(PageData::phase).toList());
     tree.put("leaderships", page.leaderships().stream().map(PageData::leadership).toList());
     tree.put("down", page.nodes().downtimes().stream().map(it -> down(it, endNanos)).toList());

@@ -23,21 +23,25 @@ final class PageTables {
       return section("Faults", "<p class=\"soft\">This test had no nemesis.</p>");
     }
     boolean hasEffects = bands.stream().anyMatch(band -> !band.fault().effect().isEmpty());
+    ScenarioViews scenarios = new ScenarioViews(page.scenarios());
     StringBuilder rows = new StringBuilder();
     for (FaultBand band : bands) {
-      rows.append(row(band));
+      rows.append(row(band, scenarios));
     }
     return section(
         "Faults",
         """
         <div class="card wide tall"><table class="faults">
         <thead><tr><th></th><th class="n">from</th><th class="n">to</th><th>fault</th>
-        <th>target</th><th>%s</th></tr></thead>
+        %s<th>target</th><th>%s</th></tr></thead>
         <tbody>%s</tbody></table></div>
         <dl class="mechanisms">%s</dl>
         """
             .formatted(
-                hasEffects ? "measured effect" : "", rows, mechanisms(page.test().faults())));
+                scenarios.faultHeading(),
+                hasEffects ? "measured effect" : "",
+                rows,
+                mechanisms(page.test().faults())));
   }
 
   /**
@@ -59,7 +63,7 @@ final class PageTables {
     return list.toString();
   }
 
-  private static String row(FaultBand band) {
+  private static String row(FaultBand band, ScenarioViews scenarios) {
     FaultRecord fault = band.fault();
     String end =
         fault.endNanos() < fault.startNanos()
@@ -68,7 +72,7 @@ final class PageTables {
     return """
     <tr><td><button type="button" class="badge %s" data-start="%d" data-end="%d"
     aria-label="Show %s in the charts">%s</button></td>
-    <td class="n">%s</td><td class="n">%s</td><td>%s</td>
+    <td class="n">%s</td><td class="n">%s</td><td>%s</td>%s
     <td class="long">%s</td><td class="long">%s</td></tr>
     """
         .formatted(
@@ -80,6 +84,7 @@ final class PageTables {
             ReportFormatter.time(fault.startNanos(), 1),
             end,
             html(fault.kind()) + shape(fault),
+            scenarios.faultCell(fault),
             html(fault.target()),
             html(fault.effect()));
   }

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * @param files next to the page
  * @param nodes their processes, and the findings
  * @param phases in the order of time
+ * @param scenarios every attempt, and an entry for each scenario that had none
  */
 public record ReportData(
     TestTitle title,
@@ -29,7 +30,8 @@ public record ReportData(
     List<String> commands,
     List<FileLink> files,
     NodeFacts nodes,
-    List<PhaseMark> phases) {
+    List<PhaseMark> phases,
+    List<ScenarioAttempt> scenarios) {
   public ReportData {
     Objects.requireNonNull(title);
     Objects.requireNonNull(test);
@@ -42,6 +44,7 @@ public record ReportData(
     commands = List.copyOf(commands);
     files = List.copyOf(files);
     phases = List.copyOf(phases);
+    scenarios = List.copyOf(scenarios);
   }
 
   /** End of the time axis: the time limit, or later if anything happened later. */

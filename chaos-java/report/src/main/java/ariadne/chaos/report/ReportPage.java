@@ -16,13 +16,19 @@ public final class ReportPage {
   private static final String D3 = "/META-INF/maven/org.webjars.npm/d3/pom.properties";
 
   private static final List<String> STYLES =
-      List.of("colours.css", "page.css", "charts.css", "messages.css", "incidents.css");
+      List.of(
+          "colours.css",
+          "page.css",
+          "charts.css",
+          "scenarios.css",
+          "messages.css",
+          "incidents.css");
 
   private static final List<String> SCRIPTS =
       List.of(
           ("format.js svg.js cycle.js counterexample.js data.js incidents.js tooltip.js"
-                  + " bands.js axes.js charts.js overview.js nodes.js latency.js quantiles.js"
-                  + " rate.js clocks.js timeline.js messages.js start.js")
+                  + " bands.js axes.js charts.js overview.js scenarios.js nodes.js latency.js"
+                  + " quantiles.js rate.js clocks.js timeline.js messages.js start.js")
               .split(" "));
 
   private ReportPage() {}
@@ -54,6 +60,7 @@ public final class ReportPage {
     parts.put("processes", NodeSections.processes(page.nodes()));
     parts.put("counterexample", PageHead.counterexample(page));
     parts.put("facts", PageHead.facts(page));
+    parts.put("scenarios", new ScenarioViews(page.scenarios()).table());
     parts.put("faults", PageTables.faults(page));
     parts.put("chains", PageTables.chains(page));
     parts.put("commands", PageTables.commands(page));

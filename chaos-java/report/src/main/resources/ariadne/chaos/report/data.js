@@ -47,6 +47,7 @@ const Data = (() => {
     p99: micros(raw.windows.p99),
     perSecond: raw.windows.perSecond,
     faults: spans(raw.faults),
+    scenarios: spans(raw.scenarios),
     phases: raw.phases.filter(p => p.time < raw.end).map(p => ({ ...p, time: seconds(p.time) })),
     leaderships: spans(raw.leaderships),
     down: spans(raw.down),

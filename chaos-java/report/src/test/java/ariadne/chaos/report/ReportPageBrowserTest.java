@@ -132,7 +132,8 @@ final class ReportPageBrowserTest {
                 List.of(),
                 List.of(),
                 List.of(new Leadership("n2", 0, 500_000_000, "1.2.3"))),
-            List.of(PhaseMark.workloadEnd(600_000_000), PhaseMark.finalReads(900_000_000)));
+            List.of(PhaseMark.workloadEnd(600_000_000), PhaseMark.finalReads(900_000_000)),
+            List.of());
     String dom = domOf(ReportPage.of(page));
     int start = dom.indexOf("id=\"chart-nodes\"");
     String chart = dom.substring(start, dom.indexOf("</figure>", start));
@@ -142,6 +143,58 @@ final class ReportPageBrowserTest {
     assertThat(count(chart, "class=\"tab earth\"")).isEqualTo(1);
     assertThat(count(chart, "class=\"tab earth ineffective\"")).isEqualTo(1);
     assertThat(count(dom, "badge earth ineffective")).isEqualTo(1);
+  }
+
+  @Test
+  void aScenarioIsExplainedAndZoomedTo() throws Exception {
+    String script =
+        """
+        const seen = document.body.dataset;
+        const band = [...document.querySelectorAll("#scenario-band button")];
+        const caption = () => document.querySelector("#scenario-band .caption").textContent;
+        seen.names = band.map(b => b.textContent.length + b.className).join();
+        band[0].click();
+        seen.first = Charts.view() + " " + caption();
+        document.querySelector(".faults [data-attempt='2']").click();
+        Charts.redraw();
+        seen.fromFault = [Charts.view(), document.activeElement === band[2], band[2].ariaCurrent];
+        Charts.reset();
+        Charts.redraw();
+        seen.current = document.querySelectorAll("#scenario-band [aria-current]").length;
+        seen.markup = document.querySelectorAll("u").length;
+        """;
+    String page = ReportPage.of(SampleReports.runWithScenarios(ScenarioViewsTest.ATTEMPTS));
+    assertThat(body(domOf(withScript(page, script))))
+        .contains(
+            "data-names=\"5missed,11,5\"",
+            "data-first=\"1.8,4.2 alone, at 2.0 s, did not happen: missed the leader. The leader",
+            "data-from-fault=\"19,31,true,true\"",
+            "data-current=\"0\"",
+            "data-markup=\"0\"")
+        .doesNotContain("data-error");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 12})
+  void scenariosDoNotOverlapInANarrowBand(int stepSeconds) throws Exception {
+    List<ScenarioAttempt> attempts =
+        IntStream.iterate(1, at -> at < 60, at -> at + stepSeconds)
+            .mapToObj(at -> ScenarioViewsTest.attempt("a-rather-long-name", "", "", at, at + 1))
+            .toList();
+    String script =
+        """
+        document.querySelector("main").style.width = "360px";
+        Charts.redraw();
+        const seen = document.body.dataset;
+        const band = document.getElementById("scenario-band");
+        const boxes = [...band.querySelectorAll("button")].map(b => b.getBoundingClientRect());
+        seen.covered = overlaps(boxes);
+        seen.cut = boxes.filter(b => b.right > band.getBoundingClientRect().right).length;
+        seen.named = !band.querySelector("span[hidden]");
+        """;
+    String page = ReportPage.of(SampleReports.runWithScenarios(attempts));
+    assertThat(body(domOf(withScript(page, OVERLAPS + script))))
+        .contains("data-covered=\"0\"", "data-cut=\"0\"", "data-named=\"" + (stepSeconds > 2));
   }
 
   private static TimelineEvent line(long second, String node, String text, int series) {

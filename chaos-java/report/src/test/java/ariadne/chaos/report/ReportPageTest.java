@@ -120,7 +120,8 @@ final class ReportPageTest {
                         HOSTILE, 0, Optional.of(1L), Optional.of(2L), HOSTILE)),
                 List.of(
                     new NodeFacts.Downtime(HOSTILE, 1, 2, HOSTILE, SampleReports.look(HOSTILE)))),
-            List.of(PhaseMark.workloadEnd(60_000_000_000L)));
+            List.of(PhaseMark.workloadEnd(60_000_000_000L)),
+            List.of(ScenarioViewsTest.attempt(HOSTILE, HOSTILE, HOSTILE, 0, 60)));
     String page = ReportPage.of(run);
     assertThat(page).doesNotContain("<script>alert");
     assertThat(scripts(page)).isEqualTo(scripts(ReportPage.of(sample)));
@@ -209,7 +210,8 @@ final class ReportPageTest {
         List.of(),
         List.of(files),
         NodeFacts.NONE,
-        List.of(PhaseMark.workloadEnd(1_000_000_000)));
+        List.of(PhaseMark.workloadEnd(1_000_000_000)),
+        List.of());
   }
 
   static ReportData with(ReportData run, TestTitle title, List<OperationSpan> operations) {
@@ -225,7 +227,8 @@ final class ReportPageTest {
         run.commands(),
         run.files(),
         run.nodes(),
-        run.phases());
+        run.phases(),
+        run.scenarios());
   }
 
   private static FindingCard hostileCard() {

@@ -82,7 +82,26 @@ final class SampleReports {
         run.commands(),
         run.files(),
         run.nodes(),
-        run.phases());
+        run.phases(),
+        run.scenarios());
+  }
+
+  static ReportData runWithScenarios(List<ScenarioAttempt> scenarios) {
+    ReportData run = run(VerdictKind.VALID);
+    return new ReportData(
+        run.title(),
+        run.test(),
+        run.verdict(),
+        run.counterexample(),
+        run.facts(),
+        run.operations(),
+        run.chainsAgree(),
+        run.findings(),
+        run.commands(),
+        run.files(),
+        run.nodes(),
+        run.phases(),
+        scenarios);
   }
 
   static ReportData run(VerdictKind kind) {
@@ -145,7 +164,8 @@ final class SampleReports {
             new FileLink("n5/node.log", "")),
         new NodeFacts(
             List.of(), List.of(), FAULTS.stream().flatMap(SampleReports::downtimes).toList()),
-        List.of(PhaseMark.workloadEnd(60 * SECOND)));
+        List.of(PhaseMark.workloadEnd(60 * SECOND)),
+        List.of());
   }
 
   private static ReportVerdict verdict(VerdictKind kind, int size) {
