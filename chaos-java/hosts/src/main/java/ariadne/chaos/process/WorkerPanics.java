@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 /**
  * Finds the crashes of a node's serving processes, for one run of the node. As for its first
  * process, a crash is a fatal signal, or a panic with its runtime's exit code. A log does not say
- * which process wrote a line, so the trace must also coincide with the exit. Not thread-safe.
+ * which process wrote a line, so the trace must also coincide with the exit. That alone decides if
+ * the kernel has not kept the code. Not thread-safe.
  */
 final class WorkerPanics {
   /** A trace may precede the end of its process by a poll, and a supervisor may pass it on late. */
@@ -91,9 +92,8 @@ final class WorkerPanics {
 
   private Optional<ChildPanic> crash(int exitCode) {
     Optional<FatalTrace> trace = cause(exitCode);
-    return Optional.of(
-            new ChildPanic(
-                trace, Optional.of(pendingNanos), Optional.empty(), Optional.of(exitCode)))
+    Optional<Integer> known = Optional.of(exitCode).filter(it -> it != WorkerWatch.UNKNOWN_CODE);
+    return Optional.of(new ChildPanic(trace, Optional.of(pendingNanos), Optional.empty(), known))
         .filter(_ -> trace.isPresent() || isSignal(exitCode));
   }
 
@@ -103,7 +103,8 @@ final class WorkerPanics {
       return Optional.empty();
     }
     return window.getFirst().panics(true).stream()
-        .filter(it -> isSignal(exitCode) || it.explainsExit(exitCode))
+        .filter(it ->
+            exitCode == WorkerWatch.UNKNOWN_CODE || isSignal(exitCode) || it.explainsExit(exitCode))
         .findFirst()
         .map(RunLog::fatalTrace);
   }

@@ -20,6 +20,9 @@ public final class WorkerWatch implements AutoCloseable {
    */
   private static final int POLLS_PER_LOOK = 8;
 
+  /** Stands for an exit code that the kernel has not kept. */
+  static final int UNKNOWN_CODE = -1;
+
   /** Each costs a file descriptor. */
   private static final int MAX_SERVING = 256;
 
@@ -36,8 +39,8 @@ public final class WorkerWatch implements AutoCloseable {
   }
 
   /**
-   * Returns the exit codes of the serving processes that have ended since the last call, as far as
-   * the kernel tells them. Does not block.
+   * Returns the exit codes of the serving processes that have ended since the last call. Does not
+   * block.
    */
   public List<Integer> exitCodes() {
     Set<Long> alive = new HashSet<>();
@@ -58,7 +61,7 @@ public final class WorkerWatch implements AutoCloseable {
     // The kernel's list of children may omit one while another exits.
     for (long pid : serving.keySet().stream().filter(it -> !isAlive(it)).toList()) {
       try (ProcessDescriptor ended = serving.remove(pid)) {
-        ended.exitCode().ifPresent(codes::add);
+        codes.add(ended.exitCode().orElse(UNKNOWN_CODE));
       }
     }
     return codes;

@@ -40,7 +40,8 @@ final class WorkerPanicsTest {
           'm', List.of(0, 1, 139));
 
   /**
-   * A capital letter logs a trace. Any other event is a poll, with the exit codes that it finds.
+   * A capital letter logs a trace. Any other event is a poll, with the exit codes that it finds, or
+   * a question mark for one that the kernel has not kept.
    */
   @ParameterizedTest
   @CsvSource({
@@ -66,6 +67,9 @@ final class WorkerPanicsTest {
     ".Tr., crash",
     ".T0., ''",
     ".T., ''",
+    ".G?., crash",
+    ".?., ''",
+    "?.?.?.G?., warning",
     ".s., crash",
     ".a, crash",
     ".Ga., crash",
@@ -82,7 +86,7 @@ final class WorkerPanicsTest {
       if (TRACES.containsKey(event)) {
         Files.writeString(log, TRACES.get(event), StandardOpenOption.APPEND);
       } else {
-        panics.poll(1, POLLS.get(event));
+        panics.poll(1, POLLS.getOrDefault(event, List.of(WorkerWatch.UNKNOWN_CODE)));
       }
     }
     panics.settle();
