@@ -43,7 +43,8 @@ final class PublicInputsTest {
 
   private static final String URLS =
       """
-      http://n1:2380/a tcp://n1:80,n2@rack akka://kv@n1:2552/user http://n1:80?mail=a@b.org \
+      http://localhost:2380/a tcp://n1:80,n2@rack akka://kv@n1:2552/user \
+      http://localhost:80?mail=a@b.org \
       jdbc:sqlserver://n1:1433;user=a@b http://[::1]:80?mail=a@b.org nats://n1:4222,nats://n2:4222\
       """;
 
@@ -97,7 +98,7 @@ final class PublicInputsTest {
       case 0 -> BY_CHANCE.matcher(new String(bytes, ISO_8859_1)).replaceAll("?");
       case 1 -> any("\303", "\342\202", "\355\240\200", "\377\376", "\303\244", "\0", "\033[1m");
       case 2 -> several(3, "", () -> anyWord(ESCAPES));
-      case 3 -> anyWord(URLS + " http://n1:2380/a@b"); // In an option, that may be a login.
+      case 3 -> anyWord(URLS + " http://localhost:2380/a@b"); // In an option, that may be a login.
       case 4 -> any("" + random.nextLong(), "" + random.nextDouble(), "10.0.0.1:80", "30s");
       case 5 -> field(any("token", "fencing_token", "lockToken"), random.nextLong(1L << 40));
       default -> nearSecret();
