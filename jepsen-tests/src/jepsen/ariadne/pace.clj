@@ -184,7 +184,7 @@
   (let [limit-millis (quot (* time-limit 1000000000) nanos-per-milli)
         length (TestLength. limit-millis (boolean open-ended?))
         settings (PaceSettings. (rand/long) (limits faults nodes) FaultTiming/STANDARD (vec nodes)
-                                length false)
+                                length false #{})
         source (scenario-source opts settings)
         follows? (and (instance? ClassicPace source) (seq (random-faults opts)))]
     (map->Workload

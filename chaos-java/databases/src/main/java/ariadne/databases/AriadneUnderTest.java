@@ -11,7 +11,9 @@ import ariadne.checker.checks.NodeChain;
 import ariadne.client.AriadneClient;
 import ariadne.client.ClientNetwork;
 import ariadne.client.ClientSettings;
+import ariadne.client.Outcome;
 import ariadne.transport.Endpoint;
+import ariadne.wire.ClientResponse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -162,6 +164,31 @@ public final class AriadneUnderTest implements ClusterUnderTest {
   }
 
   @Override
+  public boolean remove(String node) throws InterruptedException {
+    return replacer.remove(node);
+  }
+
+  @Override
+  public void add(String node) throws InterruptedException {
+    replacer.add(node);
+  }
+
+  @Override
+  public boolean nominate(String node) {
+    try (AriadneClient client = client(node)) {
+      return AriadneClient.await(client.nominate())
+              instanceof Outcome.Ok<ClientResponse.Nominated> ok
+          && ok.value().campaigns();
+    }
+  }
+
+  private AriadneClient client(String node) {
+    List<Endpoint> endpoint = List.of(WorkerConnections.endpoint(lab, node));
+    return network.client(
+        ClientSettings.standard(lab.clusterId(), endpoint).withTimeouts(3_000, 1_500));
+  }
+
+  @Override
   public void finishReplacements(BooleanSupplier isCancelled) {
     replacer.finish(isCancelled);
   }
@@ -170,10 +197,7 @@ public final class AriadneUnderTest implements ClusterUnderTest {
   public List<NodeChain> chains() {
     List<NodeChain> chains = new ArrayList<>();
     for (String node : lab.nodes().stream().filter(lab::isRunning).toList()) {
-      List<Endpoint> endpoint = List.of(WorkerConnections.endpoint(lab, node));
-      try (AriadneClient client =
-          network.client(
-              ClientSettings.standard(lab.clusterId(), endpoint).withTimeouts(3_000, 1_500))) {
+      try (AriadneClient client = client(node)) {
         chains.add(ChainDownload.read(node, client, chains));
       }
     }

@@ -11,11 +11,17 @@ import ariadne.wire.TransactionCodec;
 import ariadne.wire.WireException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 
 /** Reads the decided chain of a node through a client. */
 final class ChainDownload {
   private static final int PART_BYTES = 1 << 20;
   private static final int MAX_FAILURES = 5;
+
+  /** A node that has caught up from a snapshot copies the skipped blocks in the background. */
+  private static final long COPY_NANOS = 10_000_000_000L;
+
+  private static final long POLL_NANOS = 100_000_000;
 
   private ChainDownload() {}
 
@@ -27,14 +33,22 @@ final class ChainDownload {
   static NodeChain read(String node, AriadneClient client, List<NodeChain> others) {
     List<NodeChain.ChainEntry> blocks = new ArrayList<>();
     int failures = 0;
+    long deadline = System.nanoTime() + COPY_NANOS;
     while (failures < MAX_FAILURES) {
       if (!(AriadneClient.await(client.blocks(blocks.size() + 1, PART_BYTES))
-              instanceof Outcome.Ok<ClientResponse.ChainPart> ok)
-          || ok.value().blocks().isEmpty() && blocks.size() < ok.value().decided()) {
+          instanceof Outcome.Ok<ClientResponse.ChainPart> ok)) {
         failures++;
         continue;
       }
-      for (Block block : ok.value().blocks()) {
+      List<Block> part = ok.value().blocks();
+      if (part.isEmpty()
+          ? blocks.size() < ok.value().decided()
+          : part.getFirst().height() != blocks.size() + 1) {
+        failures += System.nanoTime() - deadline > 0 ? 1 : 0;
+        LockSupport.parkNanos(POLL_NANOS);
+        continue;
+      }
+      for (Block block : part) {
         String hash = block.hash().hex();
         blocks.add(
             others.stream()

@@ -10,11 +10,14 @@ import ariadne.client.Outcome;
 import ariadne.kv.Member;
 import ariadne.port.PeerAuthentication;
 import ariadne.settings.ClusterSecret;
+import ariadne.transport.Endpoint;
 import ariadne.wire.ClientRequest;
+import ariadne.wire.ClientRequest.ChangeMember.MemberChangeKind;
 import ariadne.wire.ClientResponse;
 import ariadne.wire.FrameCodec;
 import ariadne.wire.WireLimits;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +29,8 @@ import org.apache.logging.log4j.Logger;
 /**
  * Replaces nodes that lost their disks, one after the other, as an operator would: an empty node
  * with the same name and a new id joins, catches up, and replaces the old member. It retries until
- * that succeeds, since other faults are active at the same time.
+ * that succeeds, since other faults are active at the same time. It also removes a member, and adds
+ * it again later.
  */
 final class NodeReplacer {
   private static final long RETRY_MILLIS = 250;
@@ -38,6 +42,10 @@ final class NodeReplacer {
   private final ExecutorService executor =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("replacer").factory());
   private volatile String failure = "";
+
+  private interface OperatorWork {
+    boolean run(AriadneClient client) throws InterruptedException;
+  }
 
   /**
    * @param eventListener gets a line for each node that was replaced
@@ -51,10 +59,12 @@ final class NodeReplacer {
   void replace(String node) {
     executor.execute(() -> {
       try {
-        replaceNow(node);
+        var _ =
+            asOperator(
+                node, client -> join(client, node, MemberChangeKind.REPLACE, "", Long.MAX_VALUE));
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-      } catch (IOException | RuntimeException e) {
+      } catch (RuntimeException e) {
         failure = "replacing " + node + ": " + e.getMessage();
       }
     });
@@ -87,46 +97,91 @@ final class NodeReplacer {
     }
   }
 
-  private void replaceNow(String node) throws IOException, InterruptedException {
-    FrameCodec codec = new FrameCodec(WireLimits.STANDARD, new Sha256Hasher());
-    ClusterSecret secret = ClusterSecret.read(lab.secretFile());
-    try (ClientNetwork network =
-            new ClientNetwork(codec, null, PeerAuthentication.ofOperator(secret, codec));
-        AriadneClient client =
-            network.client(
-                ClientSettings.standard(lab.clusterId(), WorkerConnections.endpoints(lab))
-                    .withName("replacer"))) {
-      replaceWith(client, node);
+  /** Tries once to remove a member, and returns whether it is gone. Blocks. */
+  boolean remove(String node) throws InterruptedException {
+    return asOperator(
+        node,
+        client -> {
+          if (!(AriadneClient.await(client.members())
+              instanceof Outcome.Ok<ClientResponse.MemberList> ok)) {
+            return false;
+          }
+          return ok.value().current().named(node) == null
+              || change(client, MemberChangeKind.REMOVE, node, "") instanceof Outcome.Ok<?>;
+        });
+  }
+
+  /**
+   * Adds a removed member again, and blocks until it has joined.
+   *
+   * @throws LabException if it does not
+   */
+  void add(String node) throws InterruptedException {
+    if (!asOperator(
+        node,
+        client ->
+            join(client, node, MemberChangeKind.ADD, lab.clientAddress(node), TIMEOUT_SECONDS))) {
+      throw new LabException(node + " did not join again within " + TIMEOUT_SECONDS + " s");
     }
   }
 
-  private void replaceWith(AriadneClient client, String node) throws InterruptedException {
+  /** Runs work with a client of all nodes but this one. */
+  private boolean asOperator(String node, OperatorWork work) throws InterruptedException {
+    FrameCodec codec = new FrameCodec(WireLimits.STANDARD, new Sha256Hasher());
+    List<Endpoint> others = WorkerConnections.endpoints(lab);
+    others.removeIf(it -> it.name().equals(node));
+    try (ClientNetwork network =
+            new ClientNetwork(
+                codec,
+                null,
+                PeerAuthentication.ofOperator(ClusterSecret.read(lab.secretFile()), codec));
+        AriadneClient client =
+            network.client(ClientSettings.standard(lab.clusterId(), others).withName("replacer"))) {
+      return work.run(client);
+    } catch (IOException e) {
+      throw new LabException(e.getMessage(), e);
+    }
+  }
+
+  /** Starts the node with an empty disk, and returns whether it has become a member in time. */
+  private boolean join(
+      AriadneClient client, String node, MemberChangeKind kind, String address, long seconds)
+      throws InterruptedException {
+    long startNanos = System.nanoTime();
     int id = members(client).current().nextId();
     lab.replace(node, id);
-    for (long requestId = System.nanoTime(); ; requestId++) {
-      Outcome<ClientResponse.Executed> outcome =
-          AriadneClient.await(
-              client.changeMember(
-                  new ClientRequest.ChangeMember(
-                      requestId, ClientRequest.ChangeMember.MemberChangeKind.REPLACE, node, "")));
+    while (TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos) < seconds) {
+      Outcome<ClientResponse.Executed> outcome = change(client, kind, node, address);
       Member now = members(client).current().named(node);
       if (now != null && now.id() == id) {
-        eventListener.accept(node + " was replaced; its new id is " + id);
-        return;
+        if (kind == MemberChangeKind.REPLACE) {
+          eventListener.accept(node + " was replaced; its new id is " + id);
+        }
+        return true;
       }
-      LOG.debug("{} is not replaced yet: {}", node, outcome);
+      LOG.debug("{} has not joined yet: {}", node, outcome);
       TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
     }
+    return false;
+  }
+
+  private static Outcome<ClientResponse.Executed> change(
+      AriadneClient client, MemberChangeKind kind, String node, String address) {
+    return AriadneClient.await(
+        client.changeMember(
+            new ClientRequest.ChangeMember(System.nanoTime(), kind, node, address)));
   }
 
   private static ClientResponse.MemberList members(AriadneClient client)
       throws InterruptedException {
-    while (true) {
+    long startNanos = System.nanoTime();
+    while (TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos) < TIMEOUT_SECONDS) {
       if (AriadneClient.await(client.members())
           instanceof Outcome.Ok<ClientResponse.MemberList> ok) {
         return ok.value();
       }
       TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
     }
+    throw new LabException("no node has listed the members for " + TIMEOUT_SECONDS + " s");
   }
 }

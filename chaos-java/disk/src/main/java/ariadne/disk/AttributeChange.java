@@ -35,6 +35,9 @@ final class AttributeChange {
       if (!(inode instanceof RegularFile file)) {
         throw LinuxError.EINVAL;
       }
+      if (request.getLong(16) < file.size()) {
+        disk.beforeReplacement();
+      }
       disk.apply(new SetSize(file.number, request.getLong(16)));
     }
     FileAttributes changed = inode.attributes;
@@ -61,6 +64,10 @@ final class AttributeChange {
       disk.apply(new SetAttributes(inode.number, changed));
     }
     inode.changedNanos = now;
+  }
+
+  boolean isOnlyOfTimes() {
+    return (request.getInt(0) & (MODE | OWNER | GROUP | SIZE)) == 0;
   }
 
   private long time(int seconds, int nanos) {

@@ -62,6 +62,11 @@ final class DiskCommands {
     switch (command) {
       case "sync-settings" -> disk.syncSettings();
       case "cut-at" -> disk.faults().cutAt = FilePattern.ofFile(words.getFirst());
+      case "cut-at-replacement" ->
+          disk.faults().cutsAtReplacement = Boolean.parseBoolean(words.getFirst());
+      case "replacements" -> {
+        return List.of(disk.replacements());
+      }
       case "slow" -> disk.faults().slowMillis = Long.parseLong(words.getFirst());
       case "space" -> disk.space().leave(Long.parseLong(words.getFirst()));
       case "export" -> new DiskExport(Path.of(words.getFirst())).write(disk.tree());

@@ -72,6 +72,18 @@ public class DiskControl {
     ask("cut-at", node, pattern);
   }
 
+  /**
+   * As {@link #cutAt}, in the next call that counts for {@link #replacements}, before its effect.
+   */
+  public void cutAtReplacement(String node, boolean isArmed) throws IOException {
+    ask("cut-at-replacement", node, isArmed);
+  }
+
+  /** The number of calls so far that were to rename, shorten or delete a file. */
+  public long replacements(String node) throws IOException {
+    return Long.parseLong(ask("replacements", node).getFirst());
+  }
+
   /** Waits for the write in which the power fails. Returns whether it came. */
   public boolean awaitCut(String node, Duration timeout) throws IOException {
     return Boolean.parseBoolean(ask("await-cut", node, timeout.toMillis()).getFirst());

@@ -26,6 +26,9 @@ final class DiskFaults {
   /** The power fails in the next write to such a file; null: it does not. */
   FilePattern cutAt;
 
+  /** Whether the power fails in the next call that would replace a file. */
+  boolean cutsAtReplacement;
+
   /** Nothing reaches the disk any more. */
   boolean powerIsOff;
 

@@ -97,12 +97,16 @@ final class FileCalls {
   }
 
   /**
-   * Without power, a write that the kernel had gathered leads nowhere, and so does the end of a
-   * file's use. No process waits for them, and one that was killed could not end before the answer.
+   * Without power, a write that the kernel had gathered leads nowhere, and so do its time and the
+   * end of a file's use. A process that was killed could not end before their answers.
    */
-  boolean drop(int operation) {
+  boolean drop(int operation, MountedDisk disk) {
     if (operation == KernelOperation.FLUSH) {
       answer.clear();
+      return true;
+    } else if (operation == KernelOperation.SETATTR && change.isOnlyOfTimes()) {
+      answer.clear();
+      attributes(disk, disk.inode(request.node()));
       return true;
     }
     boolean gathered = operation == KernelOperation.WRITE && (request.getInt(20) & GATHERED) != 0;

@@ -166,7 +166,7 @@ final class KernelWorker implements Runnable {
         if (e != LinuxError.NO_POWER) {
           throw e;
         }
-        if (files.drop(channel.request.operation())) {
+        if (files.drop(channel.request.operation(), disk)) {
           return true;
         }
         waiting.add(channel.request, disk);

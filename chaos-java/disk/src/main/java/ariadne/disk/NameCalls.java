@@ -55,6 +55,9 @@ final class NameCalls {
         answer.putZeros(16); // of the file that is open now
       }
       case KernelOperation.UNLINK -> {
+        if (folder.get(request.text(0)) instanceof RegularFile) {
+          disk.disk.beforeReplacement();
+        }
         disk.disk.apply(new RemoveName(folder.number, request.text(0), false));
         disk.disk.unforced().deletes(folder, request.text(0));
       }
@@ -106,6 +109,7 @@ final class NameCalls {
     } else if (flags == RENAME_NO_REPLACE && to.get(newName) != null) {
       throw LinuxError.EEXIST;
     }
+    disk.disk.beforeReplacement();
     disk.disk.apply(new MoveName(from.number, name, to.number, newName, flags == RENAME_EXCHANGE));
   }
 

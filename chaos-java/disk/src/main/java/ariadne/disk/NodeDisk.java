@@ -29,6 +29,7 @@ class NodeDisk {
 
   private long forces;
   private long lastWriteMillis;
+  private long replacements;
 
   /** Null unless its calls are recorded. */
   DiskRecorder recorder;
@@ -228,11 +229,28 @@ class NodeDisk {
     faults.written(file, offset, length);
     lastWrite = new LastWrite(file, offset, length);
     if (faults.cutAt != null && tree.paths(file).anyMatch(faults.cutAt::matches)) {
-      faults.cutAt = null;
-      faults.powerIsOff = true;
-      notifyAll();
-      throw LinuxError.NO_POWER;
+      throw losePower();
     }
+  }
+
+  private LinuxError losePower() {
+    faults.cutAt = null;
+    faults.cutsAtReplacement = false;
+    faults.powerIsOff = true;
+    notifyAll();
+    return LinuxError.NO_POWER;
+  }
+
+  /** A process is about to rename, shorten or delete a file. */
+  void beforeReplacement() {
+    replacements++;
+    if (faults.cutsAtReplacement) {
+      throw losePower();
+    }
+  }
+
+  long replacements() {
+    return replacements;
   }
 
   /** As ext4 does: what was deleted takes space until the journal is written. */

@@ -62,6 +62,7 @@ final class MountedCalls {
         calls::anOpenFileOutlivesItsName,
         calls::unforcedWritesOfAKilledProcessAreLost,
         calls::thePowerFailsInAWrite,
+        calls::thePowerFailsBeforeAFileIsReplaced,
         calls::aFailedReadIsSeen,
         calls::aFullDisk,
         calls::slowForces,
@@ -256,6 +257,26 @@ final class MountedCalls {
     assertThat(control.cut(NODE, CutKind.TORN).keptBytes()).isPositive();
     byte[] found = Files.readAllBytes(file);
     assertThat(new byte[] {found[0], found[4 * BLOCK - 1]}).containsExactly(0, 1);
+  }
+
+  /** The process has another file open, whose time the kernel sends when it is killed. */
+  private void thePowerFailsBeforeAFileIsReplaced() throws IOException, InterruptedException {
+    for (String call : List.of("mv kept moved", "rm kept", "truncate -s 1 kept")) {
+      Path file = write("kept", 1, BLOCK);
+      control.sync(NODE);
+      long before = control.replacements(NODE);
+      control.cutAtReplacement(NODE, true);
+      Process writer =
+          new ProcessBuilder("setsid", "sh", "-c", "exec 3>>open; echo 1 >&3; " + call + "; :")
+              .directory(disk.toFile())
+              .start();
+      assertThat(control.awaitCut(NODE, Duration.ofSeconds(60))).isTrue();
+      run(folder, "kill", "-9", "--", "-" + writer.pid());
+      assertThat(writer.waitFor(Duration.ofSeconds(60))).as(call).isTrue();
+      cut();
+      assertFilled(file, 1, BLOCK);
+      assertThat(control.replacements(NODE)).isEqualTo(before + 1);
+    }
   }
 
   private void aFailedReadIsSeen() throws IOException {

@@ -29,6 +29,11 @@ public interface ClientFactory {
     return false;
   }
 
+  /** Whether any update carries an id, with which a client could send it again. */
+  default boolean mayResend() {
+    return false;
+  }
+
   /** The highest default rate of operations, if each request is expensive. */
   default OptionalInt maxDefaultRate() {
     return OptionalInt.empty();

@@ -70,8 +70,17 @@ record HttpApi(
 
   /** Whether this kind of request uses up a sequence number. */
   boolean isNumbered(RequestKind request) {
-    return request.has("lab:seq")
-        || headers.stream().anyMatch(header -> header.getValue().contains(RequestValues.SEQUENCE));
+    return carries(request, "lab:seq");
+  }
+
+  /** Whether a store can tell a duplicate of this kind of request, which may be null. */
+  boolean hasIds(RequestKind request) {
+    return request != null && isNumbered(request) && carries(request, "lab:client");
+  }
+
+  private boolean carries(RequestKind request, String placeholder) {
+    return request.has(placeholder)
+        || headers.stream().anyMatch(header -> header.getValue().contains("{" + placeholder));
   }
 
   /** Whether an answer says that the update was done. {@code --success} replaces the samples. */

@@ -7,6 +7,7 @@ import ariadne.chaos.workload.ClientTimeouts;
 import ariadne.chaos.workload.Database;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The HTTP or command clients of a test. They share one calibration, and their connections. */
 final class HttpClients implements ClientFactory {
@@ -57,6 +58,11 @@ final class HttpClients implements ClientFactory {
   @Override
   public boolean isLightweight() {
     return !api.hasCommands();
+  }
+
+  @Override
+  public boolean mayResend() {
+    return Stream.of(api.write(), api.cas(), api.delete(), api.append()).anyMatch(api::hasIds);
   }
 
   @Override

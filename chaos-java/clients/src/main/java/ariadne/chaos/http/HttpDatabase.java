@@ -76,6 +76,22 @@ final class HttpDatabase implements Database {
   }
 
   @Override
+  public boolean hasRequestIds(String function) {
+    return api.hasIds(
+        switch (function) {
+          case "write" -> api.write();
+          case "cas" -> api.cas();
+          case "delete" -> api.delete();
+          default -> api.append();
+        });
+  }
+
+  @Override
+  public Optional<Database> repeater(String node) {
+    return transport.repeater(node).map(it -> new HttpDatabase(api, knowledge, it, site, false));
+  }
+
+  @Override
   public Reply get(String key) throws InterruptedException {
     return attempt(
         ReplyStatus.FAILED,
@@ -100,13 +116,14 @@ final class HttpDatabase implements Database {
     } else if (api.saysAbsent(answer)) {
       return found(answers.add(request, answer, AnswerMeaning.ABSENT, AnswerEvidence.NONE), null);
     } else if (value.filter(StoredValues::isValue).isPresent()) {
-      return new Reply(ReplyStatus.OK, StoredValues.large(value.orElseThrow()), "");
+      return new Reply(ReplyStatus.OK, StoredValues.trimmed(value.orElseThrow()), "");
     } else if (isLateAbsence(answer, known, readsLocally ? checks::readLocally : checks::read)) {
       return found(
           answers.add(request, answer, AnswerMeaning.ABSENT, AnswerEvidence.READ_BACK), null);
     } else if (value.isPresent()) {
       doubt = known.doubt();
-      return found(answers.addText(request, answer, value.get()), StoredValues.large(value.get()));
+      return found(
+          answers.addText(request, answer, value.get()), StoredValues.trimmed(value.get()));
     }
     return known.isSuccess(answer) ? withoutValue(request, answer, known) : error(request, answer);
   }
@@ -148,9 +165,7 @@ final class HttpDatabase implements Database {
           AnswerShape written = calibration.keys(transport, site.remarks()).written();
           return attempt(
               ReplyStatus.INDETERMINATE,
-              () ->
-                  update(
-                      SeenAnswer.WRITE, transport.write(key, StoredValues.small(value)), written));
+              () -> update(SeenAnswer.WRITE, transport.write(key, value), written));
         });
   }
 
@@ -199,7 +214,7 @@ final class HttpDatabase implements Database {
     if (api.cas() == null) {
       return new Reply(ReplyStatus.UNSUPPORTED, null, "no request for it is known");
     }
-    String old = expected == null ? "" : StoredValues.small(expected);
+    String old = expected == null ? "" : expected;
     return attempt(
         ReplyStatus.FAILED,
         () -> {
@@ -218,7 +233,7 @@ final class HttpDatabase implements Database {
     Reply read = get(key);
     if (read.status() != ReplyStatus.OK) {
       return read;
-    } else if (!old.equals(read.value() == null ? "" : StoredValues.small(read.value()))) {
+    } else if (!old.equals(read.value() == null ? "" : read.value())) {
       return new Reply(ReplyStatus.MISMATCH, read.value(), "");
     }
     String version = old.isEmpty() ? "" : lastRead.field(api.versionAt()).orElse("");
@@ -232,9 +247,7 @@ final class HttpDatabase implements Database {
     Reply reply =
         attempt(
             ReplyStatus.INDETERMINATE,
-            () ->
-                conditionalUpdate(
-                    transport.cas(key, old, version, StoredValues.small(value)), known));
+            () -> conditionalUpdate(transport.cas(key, old, version, value), known));
     doubt = known.doubt();
     // A version may change while the value stays.
     boolean provesNothing = api.versionAt() != null || (old.isEmpty() && !known.createsKeys());
@@ -338,6 +351,7 @@ final class HttpDatabase implements Database {
     rawAnswer = null;
     doubt = null;
     answerRow = AnswerTable.NO_ROW;
+    transport.forgetUpdate();
     try {
       return operation.run();
     } catch (NoHttpAnswer e) {

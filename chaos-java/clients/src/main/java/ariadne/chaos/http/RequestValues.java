@@ -20,8 +20,6 @@ record RequestValues(
   static final Pattern PLACEHOLDER =
       Pattern.compile("\\{(key|old|value|version|lab:client|lab:seq)(:base64)?}");
 
-  static final String SEQUENCE = "{lab:seq";
-
   RequestValues(String key, String old, String value, String version) {
     this(key, old, value, version, 0, 0);
   }

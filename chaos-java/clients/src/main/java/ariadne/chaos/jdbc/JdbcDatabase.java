@@ -75,13 +75,13 @@ final class JdbcDatabase implements Database {
   public Reply get(String key) throws InterruptedException {
     return execute((table, sql) -> {
       String value = table.read(sql, key);
-      return returning(value == null ? null : StoredValues.large(value));
+      return returning(StoredValues.trimmed(value));
     });
   }
 
   @Override
   public Reply put(String key, String value) throws InterruptedException {
-    return update((table, sql) -> table.write(sql, key, StoredValues.small(value)));
+    return update((table, sql) -> table.write(sql, key, value));
   }
 
   @Override
@@ -95,9 +95,8 @@ final class JdbcDatabase implements Database {
   public Reply cas(String key, String expected, String value) throws InterruptedException {
     return execute((table, sql) -> {
       if (expected == null) {
-        table.insert(sql, key, StoredValues.small(value), 0);
-      } else if (!table.replace(
-          sql, key, StoredValues.small(expected), StoredValues.small(value))) {
+        table.insert(sql, key, value, 0);
+      } else if (!table.replace(sql, key, expected, value)) {
         return new Reply(ReplyStatus.MISMATCH_VALUE_LOST, null, "");
       }
       return DONE;

@@ -25,10 +25,7 @@ public final class AppendedElements {
    * text is a further element, so that the checker reports it.
    */
   public static List<Object> in(String value) {
-    String text =
-        value == null
-            ? ""
-            : value.length() == StoredValues.LARGE_BYTES ? StoredValues.small(value) : value;
+    String text = value == null ? "" : value;
     List<Object> elements = new ArrayList<>();
     ELEMENT.matcher(text).results().forEach(it -> elements.add(Long.valueOf(it.group())));
     if (!SEPARATORS.matcher(ELEMENT.matcher(text).replaceAll("")).matches()) {

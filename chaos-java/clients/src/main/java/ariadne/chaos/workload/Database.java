@@ -171,6 +171,23 @@ public interface Database extends AutoCloseable {
     return Optional.empty();
   }
 
+  /**
+   * Whether updates of a kind carry an id, by which a store can remove duplicates.
+   *
+   * @param function {@code write}, {@code cas}, {@code delete} or {@code append}
+   */
+  default boolean hasRequestIds(String function) {
+    return false;
+  }
+
+  /**
+   * A client of any node, whose updates have the id of this client's last operation. Empty if that
+   * sent no update with an id. It does not block, and this client takes a new id.
+   */
+  default Optional<Database> repeater(String node) {
+    return Optional.empty();
+  }
+
   /** Compare and set; {@code expected} is null for an absent key. */
   Reply cas(String key, String expected, String value) throws InterruptedException;
 

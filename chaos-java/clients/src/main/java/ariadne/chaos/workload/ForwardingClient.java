@@ -1,6 +1,7 @@
 package ariadne.chaos.workload;
 
 import java.util.List;
+import java.util.Optional;
 
 /** A client that passes all requests on to another one, through a single method. */
 abstract class ForwardingClient implements Database {
@@ -52,6 +53,16 @@ abstract class ForwardingClient implements Database {
   @Override
   public Reply transfer(long from, long to, long amount) throws InterruptedException {
     return send("transfer", "", it -> it.transfer(from, to, amount));
+  }
+
+  @Override
+  public boolean hasRequestIds(String function) {
+    return client.hasRequestIds(function);
+  }
+
+  @Override
+  public Optional<Database> repeater(String node) {
+    return client.repeater(node);
   }
 
   @Override

@@ -94,7 +94,7 @@ public final class JavaDatabase implements Database {
     try {
       connect();
       String value = await(() -> client.read(key), answerMillis);
-      return new Reply(ReplyStatus.OK, value == null ? null : StoredValues.large(value), "");
+      return new Reply(ReplyStatus.OK, StoredValues.trimmed(value), "");
     } catch (InterruptedException e) {
       throw e;
     } catch (TestedStore.RequestRejectedException e) {
@@ -109,7 +109,7 @@ public final class JavaDatabase implements Database {
   @Override
   public Reply put(String key, String value) throws InterruptedException {
     return update(() -> {
-      client.write(key, StoredValues.small(value));
+      client.write(key, value);
       return true;
     });
   }
@@ -130,8 +130,7 @@ public final class JavaDatabase implements Database {
     if (!overrides("compareAndSet", String.class, String.class, String.class)) {
       return new Reply(ReplyStatus.UNSUPPORTED, null, "its client has no compareAndSet");
     }
-    String old = expected == null ? null : StoredValues.small(expected);
-    return update(() -> client.compareAndSet(key, old, StoredValues.small(value)));
+    return update(() -> client.compareAndSet(key, expected, value));
   }
 
   /** Whether the client overrides the default method, which can only throw. */

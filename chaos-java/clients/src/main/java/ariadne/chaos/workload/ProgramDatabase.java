@@ -111,7 +111,7 @@ public final class ProgramDatabase implements Database {
 
   @Override
   public Reply put(String key, String value) throws InterruptedException {
-    return unconditional(request(false, "write", "key", key, "value", StoredValues.small(value)));
+    return unconditional(request(false, "write", "key", key, "value", value));
   }
 
   @Override
@@ -127,9 +127,7 @@ public final class ProgramDatabase implements Database {
 
   @Override
   public Reply cas(String key, String expected, String value) throws InterruptedException {
-    String old = expected == null ? null : StoredValues.small(expected);
-    return stored(
-        request(false, "cas", "key", key, "old", old, "value", StoredValues.small(value)));
+    return stored(request(false, "cas", "key", key, "old", expected, "value", value));
   }
 
   @Override
@@ -329,11 +327,11 @@ public final class ProgramDatabase implements Database {
             + "; an answer has one of ok, mismatch, fail, unknown and unsupported");
   }
 
-  /** The same answer with the text that a client wrote. The database has a small one. */
+  /** The same answer without white space around its value. */
   private static Reply stored(Reply reply) {
     return reply.value() == null
         ? reply
-        : new Reply(reply.status(), StoredValues.large(reply.value()), reply.reason());
+        : new Reply(reply.status(), StoredValues.trimmed(reply.value()), reply.reason());
   }
 
   /** The fields of an object, with null for null. A list becomes one of EDN. */

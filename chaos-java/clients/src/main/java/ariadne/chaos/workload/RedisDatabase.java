@@ -226,7 +226,7 @@ public final class RedisDatabase implements Database {
     }
     boolean hasValue = isRead || words[0].equals("LPOP") || words[1].equals(TRANSACTION);
     if (hasValue) {
-      return answer instanceof String text && !StoredValues.isValue(StoredValues.small(text))
+      return answer instanceof String text && !StoredValues.isValue(text)
           ? unusualValue(text)
           : new Reply(ReplyStatus.OK, text(answer), "");
     }

@@ -1,5 +1,6 @@
 package ariadne.chaos.workload;
 
+import ariadne.checker.edn.Edn;
 import ariadne.checker.history.Op;
 import ariadne.checker.history.OpType;
 import ariadne.checker.model.SequentialModel;
@@ -23,8 +24,9 @@ import java.util.stream.Stream;
  * a read shows which write it saw. With the setting {@code deletes}, some writes are of nil, and
  * delete their key.
  *
- * <p>The setting {@code appends} adds {@link AppendedKeys}. The setting {@code failover} also has
- * skewed keys, reads the {@link KeysAtRisk}, and deletes some cold keys for good.
+ * <p>A few keys have {@link LargeValues}. The setting {@code appends} adds {@link AppendedKeys}.
+ * The setting {@code failover} also has skewed keys, reads the {@link KeysAtRisk}, and deletes some
+ * cold keys for good.
  */
 final class RegisterWorkload implements Workload {
   private static final int LEAST_ACTIVE_KEYS = 6;
@@ -37,11 +39,13 @@ final class RegisterWorkload implements Workload {
   private static final int UPDATES_PER_DELETE = 3;
   private static final int COLD_UPDATES_PER_DELETE = 3;
   private static final int APPENDED_PERCENT = 25;
+  private static final int LARGE_PERCENT = 3;
 
   /** With few keys, all of them may be at risk. */
   private static final int MAX_REDRAWS = 3;
 
   private static final Pattern READS = Pattern.compile("reads=([1-9]?\\d)");
+  private static final Pattern LARGE = Pattern.compile("large=(\\d{1,9})");
 
   /** Those that are watched begin with it, too. */
   static final String TRIAL_KEY = "lab-ready";
@@ -83,6 +87,7 @@ final class RegisterWorkload implements Workload {
   /** The others are writes and compare-and-sets, half of them each. */
   private int readPercent = 50;
 
+  private long maxValueBytes = Long.MAX_VALUE;
   private boolean rejects;
   private volatile boolean hasCas = true;
   private volatile boolean deletes;
@@ -91,6 +96,7 @@ final class RegisterWorkload implements Workload {
   private boolean readsKeysAtRisk;
   private final KeysAtRisk atRisk = new KeysAtRisk();
   private final AppendedKeys appended = new AppendedKeys();
+  private final LargeValues large = new LargeValues();
   private final AtomicLong values = new AtomicLong();
   private final Map<Object, Object> lastSeen = new ConcurrentHashMap<>();
 
@@ -116,10 +122,14 @@ final class RegisterWorkload implements Workload {
       }
       default -> {
         Matcher reads = READS.matcher(setting);
-        if (!reads.matches()) {
+        Matcher kilobytes = LARGE.matcher(setting);
+        if (reads.matches()) {
+          readPercent = Integer.parseInt(reads.group(1));
+        } else if (kilobytes.matches()) {
+          maxValueBytes = 1000 * Long.parseLong(kilobytes.group(1)) + 999;
+        } else {
           return keys.set(setting);
         }
-        readPercent = Integer.parseInt(reads.group(1));
       }
     }
     return true;
@@ -153,12 +163,24 @@ final class RegisterWorkload implements Workload {
     deletes = deletes && isRegister && databaseHas.test(DeleteTrial.OPERATION);
     deletesColdKeys = deletesColdKeys && isRegister && databaseHas.test(DeleteTrial.OPERATION);
     appends = appends && isRegister && databaseHas.test(OptionalTrials.APPEND);
+    large.adaptTo(databaseHas, isRegister ? maxValueBytes : 0);
     return isRegister;
   }
 
   @Override
+  public int largestValueBytes() {
+    return large.largestAcknowledgedBytes();
+  }
+
+  @Override
   public Op next(long process, Random random, long timeNanos) {
-    if (appends && random.nextInt(100) < APPENDED_PERCENT) {
+    Optional<Op> ofLargeValue =
+        large.areUsed() && random.nextInt(100) < LARGE_PERCENT
+            ? large.next(process, values::incrementAndGet, timeNanos)
+            : Optional.empty();
+    if (ofLargeValue.isPresent()) {
+      return ofLargeValue.get();
+    } else if (appends && random.nextInt(100) < APPENDED_PERCENT) {
       return appended.next(process, random, timeNanos);
     }
     Long key = keys.next(random);
@@ -224,7 +246,7 @@ final class RegisterWorkload implements Workload {
         AppendedKeys.owns(op.key())
             ? appended.execute(op, database, clock)
             : executeOnRegister(op, database, clock);
-    if (done.type() == OpType.OK && !op.f().equals("read")) {
+    if (done.type() == OpType.OK && !op.f().equals("read") && !large.includes(op.value())) {
       atRisk.onAcknowledged(op.key(), done.timeNanos());
     }
     return done;
@@ -241,9 +263,7 @@ final class RegisterWorkload implements Workload {
           default -> {
             List<?> pair = (List<?>) op.value();
             yield database.cas(
-                key,
-                pair.get(0) == null ? null : StoredValues.text(pair.get(0)),
-                StoredValues.text(pair.get(1)));
+                key, pair.get(0) == null ? null : Edn.print(pair.get(0)), Edn.print(pair.get(1)));
           }
         };
     long now = clock.getAsLong();
@@ -262,8 +282,8 @@ final class RegisterWorkload implements Workload {
   /** There is no trial of {@code reject}: its trace would spoil the rounds of other workloads. */
   private Database.Reply write(Database database, String key, Object value)
       throws InterruptedException {
-    if (!rejects || (Long) value % WRITES_PER_REJECT != 0) {
-      return database.put(key, StoredValues.text(value));
+    if (!rejects || (Long) value % WRITES_PER_REJECT != 0 || large.includes(value)) {
+      return database.put(key, large.text((Long) value));
     }
     Database.Reply reply = database.call("reject", key, value.toString());
     if (reply.status() == Database.ReplyStatus.UNSUPPORTED) {
@@ -273,7 +293,7 @@ final class RegisterWorkload implements Workload {
   }
 
   private Object seen(Op op, String text) {
-    Object value = text == null ? null : StoredValues.value(text);
+    Object value = text == null ? null : large.value(text);
     if (value != null) {
       lastSeen.put(op.key(), value);
     }
@@ -283,6 +303,7 @@ final class RegisterWorkload implements Workload {
   private Op written(Op op, long now) {
     Object value = op.f().equals("cas") ? ((List<?>) op.value()).get(1) : op.value();
     lastSeen.compute(op.key(), (key, old) -> value);
+    large.onAcknowledged(value);
     return op.ok(now);
   }
 
@@ -292,7 +313,7 @@ final class RegisterWorkload implements Workload {
       return List.of(appended.updateProbe((String) key));
     }
     String name = "r" + key;
-    Supplier<String> fresh = () -> StoredValues.text(values.incrementAndGet());
+    Supplier<String> fresh = () -> Long.toString(values.incrementAndGet());
     FreshWrite write = new FreshWrite(name, fresh);
     List<TrialOperation> probes = new ArrayList<>(List.of(TrialOperation.of("write", write)));
     if (hasCas) {
@@ -329,7 +350,8 @@ final class RegisterWorkload implements Workload {
   @Override
   public List<Op> finalReads(long process, long timeNanos) {
     return Stream.<Object>concat(
-            keys.forFinalReads().stream(), appends ? appended.forFinalReads() : Stream.empty())
+            Stream.concat(keys.forFinalReads().stream(), large.keys().stream()),
+            appends ? appended.forFinalReads() : Stream.empty())
         .map(key -> Op.invoke(process, "read", key, null, timeNanos))
         .toList();
   }

@@ -75,6 +75,11 @@ public final class RoundDatabase extends ForwardingClient {
   }
 
   @Override
+  public Optional<Database> repeater(String node) {
+    return client.repeater(node).map(it -> new RoundDatabase(it, round, prefix));
+  }
+
+  @Override
   public Reply cas(String key, String expected, String value) throws InterruptedException {
     return client.cas(prefix + key, expected, value);
   }

@@ -120,7 +120,7 @@ final class SetWorkload implements Workload {
     for (int i = 0; i < TRIES; i++) {
       List<Object> larger = new ArrayList<>(list(expected));
       larger.add(op.value());
-      Database.Reply reply = database.cas(key, expected, StoredValues.text(larger));
+      Database.Reply reply = database.cas(key, expected, Edn.print(larger));
       boolean alreadyAdded = list(reply.value()).contains(op.value());
       if (reply.status() == Database.ReplyStatus.MISMATCH && !alreadyAdded) {
         expected = reply.value();

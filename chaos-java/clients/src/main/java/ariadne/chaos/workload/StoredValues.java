@@ -8,14 +8,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/**
- * The text that the database stores for a value. One in {@value #LARGE_ONE_IN} texts is large: the
- * value, then an EDN comment with many copies of it. So the history stays small, and a read still
- * checks every byte.
- */
+/** Converts between the values of a history and the texts that a database stores. */
 public final class StoredValues {
-  static final int LARGE_BYTES = 100 * 1024;
-  static final int LARGE_ONE_IN = 100;
   private static final int SHOWN_CHARS = 200;
 
   /** The values of sets and of crash tests. An answer may quote any of them as the previous one. */
@@ -23,38 +17,18 @@ public final class StoredValues {
 
   private StoredValues() {}
 
-  /** Whether a workload may have written this text, apart from the padding of a large one. */
+  /** Whether a workload may have written this text. */
   public static boolean isValue(String text) {
     return (!text.isEmpty() && text.chars().allMatch(it -> it >= '0' && it <= '9'))
         || COMPOUND.matcher(text).matches()
         || AppendedElements.areAll(text);
   }
 
-  /** The text for a value. It is always the same, so that a compare-and-set can expect it. */
-  static String text(Object value) {
-    String text = Edn.print(value);
-    if (Math.floorMod(text.hashCode(), LARGE_ONE_IN) != 0) {
-      return text;
-    }
-    return (text + " ;" + text.repeat(LARGE_BYTES / text.length() + 1))
-        .substring(0, Math.max(LARGE_BYTES, text.length()));
-  }
-
-  /** The text without the comment that makes it large: for databases that take small values. */
-  public static String small(String text) {
-    int comment = text.indexOf(" ;");
-    return comment < 0 ? text : text.substring(0, comment);
-  }
-
-  /** Undoes {@link #small}. */
-  public static String large(String text) {
-    try {
-      Object value = Edn.parse(text);
-      // Another way to write a value is no value that a client wrote.
-      return Edn.print(value).equals(text.strip()) ? text(value) : text;
-    } catch (EdnException e) {
-      return text;
-    }
+  /**
+   * The text without the white space that a tool prints around a value. Others stay as they are.
+   */
+  public static String trimmed(String text) {
+    return text != null && isValue(text.strip()) ? text.strip() : text;
   }
 
   /**
@@ -100,12 +74,17 @@ public final class StoredValues {
   static Object value(String text) {
     try {
       Object value = Edn.parse(text);
-      if (value != null && text(value).equals(text)) {
+      if (value != null && Edn.print(value).equals(text)) {
         return value;
       }
     } catch (EdnException e) {
       // Returned as it is.
     }
+    return corrupt(text);
+  }
+
+  /** A text that no workload has written, as the history has it. */
+  static String corrupt(String text) {
     return text.length() <= SHOWN_CHARS
         ? text
         : text.substring(0, SHOWN_CHARS)

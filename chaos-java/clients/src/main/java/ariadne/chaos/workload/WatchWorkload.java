@@ -1,5 +1,6 @@
 package ariadne.chaos.workload;
 
+import ariadne.checker.edn.Edn;
 import ariadne.checker.edn.Keyword;
 import ariadne.checker.history.Op;
 import ariadne.checker.model.SequentialModel;
@@ -130,7 +131,7 @@ final class WatchWorkload implements Workload {
   private static Op write(Op op, Database database, LongSupplier clock)
       throws InterruptedException {
     String key = PREFIX + (Long) op.value() % KEYS;
-    Database.Reply reply = database.put(key, StoredValues.text(op.value()));
+    Database.Reply reply = database.put(key, Edn.print(op.value()));
     return reply.completion(op, true, clock.getAsLong());
   }
 

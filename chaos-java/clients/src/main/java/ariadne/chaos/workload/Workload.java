@@ -48,6 +48,11 @@ public interface Workload {
     return trials().stream().allMatch(databaseHas);
   }
 
+  /** The size of the largest of its {@link LargeValues} that was acknowledged; 0 if none was. */
+  default int largestValueBytes() {
+    return 0;
+  }
+
   /** Makes the history require that appends to a value keep their order, if there are any. */
   default void checkAppendOrder() {}
 

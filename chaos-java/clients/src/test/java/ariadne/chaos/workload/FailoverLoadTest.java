@@ -88,7 +88,7 @@ final class FailoverLoadTest {
           random.longs(1 + random.nextInt(9), AppendedElements.FIRST, 20_000_000).boxed().toList();
       String separator = List.of("", " ", ",", "\r\n", "\",\"", " ;").get(i % 6);
       String value = sent.stream().map(String::valueOf).collect(Collectors.joining(separator));
-      assertThat(AppendedElements.in(StoredValues.large(value))).as(value).isEqualTo(sent);
+      assertThat(AppendedElements.in(value)).as(value).isEqualTo(sent);
       String damaged =
           new StringBuilder(value)
               .insert(random.nextInt(value.length()), i % 5 == 0 ? 'x' : '7')

@@ -285,7 +285,7 @@ final class InMemoryDatabase {
 
     private Reply reject(String key, String value) {
       if (bug == Bug.PARTIAL_ROLLBACK) {
-        set(key, StoredValues.large(value));
+        set(key, value);
       }
       return new Reply(ReplyStatus.FAILED, null, "rejected");
     }

@@ -87,32 +87,10 @@ final class ProgramDatabaseTest {
         .hasMessageContaining("answered done to {\"f\":\"read\",\"key\":\"r1\"};");
   }
 
-  /** Of a large text the program got the beginning. Half of these texts stand for lists. */
-  @Test
-  void whatIsReadIsTheTextThatWasWritten() throws Exception {
-    List<Object> written = new ArrayList<>();
-    for (long i = 0; written.size() < 4; i++) {
-      Object value = written.size() % 2 == 0 ? i : List.of(i, i + 1);
-      if (StoredValues.text(value).length() == StoredValues.LARGE_BYTES) {
-        written.add(value);
-      }
-    }
-    for (Object value : written) {
-      for (String kind : List.of("ok", "mismatch")) {
-        String answer = "{\"" + kind + "\":\"" + Edn.print(value) + "\"}";
-        assertThat(StoredValues.value(answered(answer).value())).isEqualTo(value);
-      }
-    }
-  }
-
   /** Nobody wrote it, so it has no other form. */
   @Test
   void whatTheDatabaseMakesItselfStaysAsItIs() throws Exception {
-    long large = 0;
-    while (StoredValues.text(large).length() < StoredValues.LARGE_BYTES) {
-      large++;
-    }
-    for (String id : List.of("a ;b", " 7", Long.toString(large))) {
+    for (String id : List.of("a ;b", " 7")) {
       String answer = READY + "read line; echo '{\"ok\":\"" + id + "\"}'; read line";
       try (ProgramDatabase client = client(answer)) {
         Op asked = Op.invoke(1, "generate", null, null, 5);

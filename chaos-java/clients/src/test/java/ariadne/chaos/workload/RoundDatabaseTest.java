@@ -44,7 +44,7 @@ final class RoundDatabaseTest {
     Object[] renamed = arguments.clone();
     switch (method.getName()) {
       case "call" -> renamed[1] = "round2-x";
-      case "drop" -> {}
+      case "drop", "hasRequestIds", "repeater" -> {}
       case "transfer" -> Arrays.fill(renamed, 0, 2, 200_007L);
       case "transaction" -> renamed[0] = Edn.parse("[[:w 200007 1] [:w -200002 1]]");
       default -> Arrays.fill(renamed, 0, Math.min(1, renamed.length), "round2-x");

@@ -3,7 +3,6 @@ package ariadne.chaos.crash;
 import ariadne.chaos.evidence.CrashSymptom;
 import ariadne.chaos.evidence.CrashSymptom.SymptomKind;
 import ariadne.chaos.workload.SeenAnswer;
-import ariadne.chaos.workload.StoredValues;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +56,7 @@ final class KeyReads {
   private void read(String key, long millis) throws SubjectFailure, InterruptedException {
     String value = node.insist(it -> it.get(key), millis, SymptomKind.READ_FAILS);
     interpreted.compute(key, (_, _) -> node.lastAnswer().orElse(null));
-    values.compute(key, (_, _) -> value == null ? null : StoredValues.small(value));
+    values.compute(key, (_, _) -> value);
   }
 
   /** Repeats the reads whose answers were interpreted. Returns whether any value has changed. */

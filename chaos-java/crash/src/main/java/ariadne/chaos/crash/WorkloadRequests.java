@@ -7,7 +7,6 @@ import ariadne.chaos.verdict.CrashText;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.DeleteTrial;
-import ariadne.chaos.workload.StoredValues;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.edn.EdnException;
 import ariadne.checker.edn.Keyword;
@@ -79,7 +78,7 @@ record WorkloadRequests(CrashWorkload workload, DatabaseNode node) {
     String value = new CrashWorkload(true, false, false).value(CrashWorkload.PROBE);
     node.ask(it -> it.put(CrashWorkload.PROBE_KEY, value));
     String read = node.ask(it -> it.get(CrashWorkload.PROBE_KEY)).value();
-    return read != null && value.equals(StoredValues.small(read));
+    return value.equals(read);
   }
 
   private static boolean hasTransactions(DatabaseNode node) throws InterruptedException {

@@ -34,6 +34,8 @@ public record EffectRule(FaultKind kind) {
       case CLIENT_RESET, CLIENT_HALF, CLIENT_SLOW ->
           "the clients must connect to LAB_ADDRESS, or the test needs --lab namespaces";
       case MAINTAIN -> "the program maintain must exit with 0 at least once";
+      case LEAVE -> "the program leave must remove a running member, and exit with 0";
+      case TRANSFER -> "the program transfer must exit with 0 on the leader";
       case RESTART, PROGRAM, LEAD, UPGRADE, MEMBERSHIP -> "raise --time-limit";
     };
   }

@@ -6,6 +6,7 @@ import ariadne.chaos.report.NodeFacts.MeasuredOffset;
 import ariadne.chaos.report.NodeState;
 import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.service.TimeScale;
+import ariadne.chaos.workload.ResendScope;
 import ariadne.faults.steps.FailoverCounts;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,16 @@ public final class JournalEntries {
       String lab, List<NodeState> samples, Map<String, Long> events, List<String> logWarnings) {
     static final ClusterTotals NONE = new ClusterTotals("", List.of(), Map.of(), List.of());
   }
+
+  /**
+   * Releases up to 0.9.0 did not write this entry.
+   *
+   * @param resendScopes for each kind of update, where calibration allowed it to be resent
+   * @param resent the number of updates that succeeded when they were resent
+   * @param largestValueBytes of the large values that were acknowledged; 0 if none was
+   */
+  public record ClientTotals(
+      Map<String, ResendScope> resendScopes, long resent, int largestValueBytes) {}
 
   /** The messages that the lab carried itself. No file has them. */
   public record LabMessages(CarriedMessages messages) {}

@@ -148,6 +148,25 @@ public interface ClusterUnderTest extends AutoCloseable {
     throw new IllegalStateException("this database can't replace " + node);
   }
 
+  /** Tries once to remove a member. Blocks, and returns whether it is no member now. */
+  default boolean remove(String node) throws InterruptedException {
+    throw new IllegalStateException("this database can't remove " + node);
+  }
+
+  /**
+   * Starts a removed member with an empty disk, and blocks until it has joined.
+   *
+   * @throws ariadne.chaos.lab.LabException if it does not
+   */
+  default void add(String node) throws InterruptedException {
+    throw new IllegalStateException("this database can't add " + node);
+  }
+
+  /** Asks a member to take over the leadership. Blocks, and returns whether it campaigns. */
+  default boolean nominate(String node) {
+    throw new IllegalStateException("this database can't nominate " + node);
+  }
+
   /** Waits until all replacements are complete, or abandons them once the wait is cancelled. */
   default void finishReplacements(BooleanSupplier isCancelled) {}
 

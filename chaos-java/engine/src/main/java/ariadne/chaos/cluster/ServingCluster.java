@@ -18,6 +18,8 @@ import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.FindingText;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.OptionalTrials;
+import ariadne.chaos.workload.ResendScope;
+import ariadne.chaos.workload.ResendTrial;
 import ariadne.chaos.workload.TrialOperation;
 import ariadne.chaos.workload.Workloads;
 import ariadne.command.BadInput;
@@ -51,6 +53,7 @@ public final class ServingCluster {
   private List<NodeProbe> probes = List.of();
 
   private boolean hasLocalReads;
+  private Map<String, ResendScope> resendScopes = Map.of();
   private TimeScale scale;
   private NodeProber prober;
   private ReplicationCheck replication;
@@ -95,6 +98,11 @@ public final class ServingCluster {
       try (var _ = CalibrationProgress.start(output, requests)) {
         workloads = chooseFrom(plan.workloads());
         hasLocalReads = cluster instanceof AnyCluster && cluster.has(OptionalTrials.LOCAL_READ);
+        if (cluster instanceof AnyCluster && plan.program().clients().mayResend()) {
+          resendScopes =
+              new ResendTrial(clientNodes(), node -> client(RequestPurpose.TRIAL, node))
+                  .run(served);
+        }
         cluster.answers().hiddenFailures().ifPresent(it -> output.warn(FindingText.plain(it)));
         calibrate(clock, deadlineNanos);
       }
@@ -229,6 +237,11 @@ public final class ServingCluster {
   /** The write with which a whole node is probed, if the database has one. */
   public Optional<NodeProbe> writeProbe() {
     return probes.stream().findFirst().filter(it -> probes.size() > 1);
+  }
+
+  /** For each kind of update, the nodes to which it may be resent. */
+  public Map<String, ResendScope> resendScopes() {
+    return resendScopes;
   }
 
   /** Whether clients can read the own copy of a node. */

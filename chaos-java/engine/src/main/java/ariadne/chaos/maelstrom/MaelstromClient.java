@@ -3,7 +3,6 @@ package ariadne.chaos.maelstrom;
 import ariadne.chaos.json.JsonValues;
 import ariadne.chaos.workload.BadAnswer;
 import ariadne.chaos.workload.Database;
-import ariadne.chaos.workload.StoredValues;
 import ariadne.checker.edn.Edn;
 import ariadne.checker.edn.Keyword;
 import java.util.ArrayList;
@@ -83,7 +82,7 @@ final class MaelstromClient implements Database {
 
   /** Keys and values are numbers. The workloads put a letter before a key. */
   private static Long number(String text) {
-    return Long.valueOf(StoredValues.small(text).replaceFirst("^\\D*", ""));
+    return Long.valueOf(text.replaceFirst("^\\D*", ""));
   }
 
   /** The name of a log is a number, too, but as a text: it is a field of JSON. */
@@ -92,7 +91,7 @@ final class MaelstromClient implements Database {
   }
 
   private static String stored(Object value) {
-    return value == null ? null : StoredValues.large(Edn.print(value));
+    return value == null ? null : Edn.print(value);
   }
 
   @Override

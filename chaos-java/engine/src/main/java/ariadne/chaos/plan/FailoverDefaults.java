@@ -67,6 +67,30 @@ public final class FailoverDefaults {
     return faults(target.contract(), isRemote ? all : Stream.concat(all.stream(), local).toList());
   }
 
+  /** The default faults of the classic pace: also the procedures that this target can have. */
+  public static List<String> classicFaults(Target target, boolean isRemote) {
+    Contract contract = target.contract();
+    Stream<String> procedures =
+        FailoverFaults.PROCEDURES.stream()
+            .filter(kind -> !isRemote && hasPrograms(target, kind))
+            .filter(kind -> kind == FaultKind.RESTART || !contract.hasFixedPrimary())
+            .filter(kind -> !excuses(contract, kind) && !excuses(contract, FaultKind.KILL))
+            .map(FaultKind::label);
+    return Stream.concat(faults(target, isRemote).stream(), procedures).toList();
+  }
+
+  /** Whether a target has the programs that a procedure needs, if it needs any. */
+  static boolean hasPrograms(Target target, FaultKind kind) {
+    List<String> needed =
+        switch (kind) {
+          case LEAVE -> List.of("leave", "join");
+          case TRANSFER -> List.of("transfer");
+          default -> List.of();
+        };
+    return target instanceof Target.OwnTarget
+        || needed.stream().noneMatch(it -> target.folder().declaredProgram(it).isEmpty());
+  }
+
   /**
    * Whether a test plays the classic scenarios unless it names another pace. They need equal nodes
    * and their own partitions. Young disks would be old by the first power cut.
@@ -109,13 +133,15 @@ public final class FailoverDefaults {
 
   /** Whether the lab chose the faults, of which it may since have omitted some. */
   public static boolean hasOnlyDefaultFaults(TestSpec test) {
-    List<String> defaults = faults(test.target(), test.hosts().isRemote());
+    List<String> defaults = classicFaults(test.target(), test.hosts().isRemote());
     return !test.namesFaults() && defaults.containsAll(test.nemeses());
   }
 
   /** Whether the test has the default faults, and so omits those that its lab does not support. */
   public static boolean hasDefaultFaults(TestSpec test) {
+    boolean isRemote = test.hosts().isRemote();
     return test.pace().isReactive()
-        && test.nemeses().equals(faults(test.target(), test.hosts().isRemote()));
+        && List.of(faults(test.target(), isRemote), classicFaults(test.target(), isRemote))
+            .contains(test.nemeses());
   }
 }

@@ -76,6 +76,9 @@ public final class SpecRules {
     require(
         !kinds.containsAll(EnumSet.of(FaultKind.CORRUPTION, FaultKind.MEMBERSHIP)),
         "--nemesis: corruption and membership together would leave no quorum of intact disks");
+    require(
+        !kinds.containsAll(EnumSet.of(FaultKind.CORRUPTION, FaultKind.LEAVE)),
+        "--nemesis: corruption and leave together would leave no quorum of intact disks");
     double rate = test.rate();
     require(
         (rate > 0 || (rate == 0 && isMaelstrom)) && rate <= 100_000,
@@ -148,6 +151,12 @@ public final class SpecRules {
             || folder.path() == null
             || !folder.declaredProgram("join").isEmpty(),
         "the fault membership needs programs=leave,join in target.properties, and those programs");
+    for (FaultKind kind : List.of(FaultKind.LEAVE, FaultKind.TRANSFER)) {
+      require(
+          !kinds.contains(kind) || FailoverDefaults.hasPrograms(test.target(), kind),
+          "the fault %s needs %s; declare each by the key programs"
+              .formatted(kind.label(), kind.traits().needs().replace("`", "")));
+    }
     require(
         !test.workloads().isEmpty(),
         "the workload watch needs the whole history, which maintain may discard; use feed");

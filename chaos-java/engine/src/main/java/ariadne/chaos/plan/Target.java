@@ -2,12 +2,14 @@ package ariadne.chaos.plan;
 
 import ariadne.chaos.secrets.Secrets;
 import ariadne.chaos.verdict.Contract;
+import ariadne.chaos.workload.LargeValues;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The database under test, resolved from the options, and the contract that it is judged by. */
 public sealed interface Target {
@@ -68,7 +70,9 @@ public sealed interface Target {
         Contract.NEVER_STOPS.with(Contract.ContractKey.MAY_LOSE, "0");
 
     /** The operations of the native client. */
-    public static final List<String> OPERATIONS = List.of("read", "write", "cas", "delete");
+    public static final List<String> OPERATIONS =
+        Stream.concat(Stream.of("read", "write", "cas", "delete"), LargeValues.functions().stream())
+            .toList();
 
     @Override
     public TestedProgram program() {

@@ -80,7 +80,7 @@ public record TargetFolder(Path path, Map<String, String> properties, String rol
           "(?s)([\"'`])(?:(?!\\1).)*+\\1((\\w|\\1|\\s*[|,\\n]\\s*[\"'`]).*[\"'`]|\\1)?(\\s+#.*)?");
 
   private static final String EVENT = "event[.][a-z][a-z0-9-]*";
-  private static final List<String> DECLARABLE = List.of("leave", "join", "recover");
+  private static final List<String> DECLARABLE = List.of("leave", "join", "transfer", "recover");
   private static final String PROGRAM = FaultKind.PROGRAM.label();
   private static final String CLOCK_JUMPS = FaultKind.CLOCK.label() + ":" + ClockShape.JUMP.label();
 
@@ -240,7 +240,7 @@ public record TargetFolder(Path path, Map<String, String> properties, String rol
     return tasks;
   }
 
-  /** The command of {@code leave}, {@code join} or {@code recover}; empty unless it is declared. */
+  /** The command of a program such as {@code leave}; empty unless it is declared. */
   public String declaredProgram(String name) {
     for (String declared : list("programs")) {
       require(

@@ -91,7 +91,7 @@ public record TestSpec(
   public static final int DEFAULT_RATE = 300;
   public static final int DEFAULT_CONCURRENCY = 20;
 
-  private static final int SNAPSHOT_BLOCKS = 200;
+  private static final int SNAPSHOT_BLOCKS = 100;
 
   public TestSpec {
     List<String> roles = target.contract().roles(List.of()).names();
@@ -142,6 +142,14 @@ public record TestSpec(
     return Math.max(concurrency, clientNodes());
   }
 
+  /**
+   * Whether the test has a worker of this number that resends updates, if the store allows it. Such
+   * a client leaves its node alone for long, so half of the clients must keep asking that node.
+   */
+  public boolean resends(int worker) {
+    return clientNodes() == 1 || (worker < workers() && worker / clientNodes() % 2 == 1);
+  }
+
   /** Whether the user named the faults, so that each kind must take effect. */
   public boolean namesFaults() {
     return demands.faults() == FaultDemand.EACH;
@@ -162,11 +170,12 @@ public record TestSpec(
   }
 
   /**
-   * Blocks between two snapshots. The seed decides: half of all tests take snapshots that often,
-   * the others return 0 and keep the default of the node.
+   * Blocks between two snapshots. The classic pace needs them. At the others the seed decides: half
+   * of all tests take snapshots that often, and the others return 0 for the default of the node.
    */
   public int snapshotBlocks() {
-    return isOwnDatabase() && new SplittableRandom(seed).nextBoolean() ? SNAPSHOT_BLOCKS : 0;
+    boolean isOften = pace == FaultPace.CLASSIC || new SplittableRandom(seed).nextBoolean();
+    return isOwnDatabase() && isOften ? SNAPSHOT_BLOCKS : 0;
   }
 
   /** Whether it is a round of a hunt, which wastes no time between faults. */
@@ -239,8 +248,13 @@ public record TestSpec(
     if (!playsScenarios()) {
       return pace == FaultPace.FAILOVER && schedule.isEmpty() && !choices().isEmpty();
     }
+    // A procedure that the user named must take effect, even if its scenario gets no time.
+    List<NemesisChoice> timed =
+        choices().stream()
+            .filter(it -> namesFaults() || !FailoverFaults.PROCEDURES.contains(it.kind()))
+            .toList();
     // One failover after another leaves no time in which a cluster owes availability.
-    return FailoverFaults.suit(choices())
+    return FailoverFaults.suit(timed)
         && contract().minAvailablePercent().isEmpty()
         && !hasOwnInterval();
   }

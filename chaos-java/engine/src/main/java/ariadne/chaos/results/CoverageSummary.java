@@ -42,17 +42,13 @@ record CoverageSummary(RequestCoverage coverage, RecoveryEvidence recovery, Cont
   /** The entries for the list "not tested". */
   List<String> untested() {
     List<String> gaps = new ArrayList<>();
-    for (RequestCoverage.NodeCoverage node : coverage.nodes()) {
-      List<String> times = new ArrayList<>();
-      if (node.missedCuts() > 0) {
-        times.add("during " + ReportFormatter.counted(node.missedCuts(), "partition"));
-      }
-      if (node.missedHeals() > 0) {
-        times.add("after " + ReportFormatter.counted(node.missedHeals(), "partition"));
-      }
-      if (!times.isEmpty()) {
-        gaps.add("requests to " + node.node() + " " + String.join(" and ", times));
-      }
+    List<String> missed =
+        coverage.nodes().stream()
+            .filter(it -> it.missedCuts() + it.missedHeals() > 0)
+            .map(RequestCoverage.NodeCoverage::node)
+            .toList();
+    if (!missed.isEmpty()) {
+      gaps.add("requests to " + ReportFormatter.listed(missed) + " around some partitions");
     }
     recovery.last().unprobed().stream()
         .flatMap(node -> contract.declaredRoles().map(roles -> roles.of(node)).stream())

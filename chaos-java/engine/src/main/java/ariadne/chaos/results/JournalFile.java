@@ -3,6 +3,7 @@ package ariadne.chaos.results;
 import ariadne.chaos.analysis.CoverageGoal;
 import ariadne.chaos.analysis.FinalReadPhase;
 import ariadne.chaos.analysis.HistoryPrefix;
+import ariadne.chaos.analysis.JournalEntries.ClientTotals;
 import ariadne.chaos.analysis.JournalEntries.ClusterTotals;
 import ariadne.chaos.analysis.JournalEntries.FaultStart;
 import ariadne.chaos.analysis.JournalEntries.Interruption;
@@ -94,6 +95,7 @@ public final class JournalFile {
           Map.entry(UnsyncedFile.class, "unsynced"),
           Map.entry(LinkEffects.class, "traffic"),
           Map.entry(NemesisTotals.class, "nemesis"),
+          Map.entry(ClientTotals.class, "clients"),
           Map.entry(ClusterTotals.class, "cluster"),
           Map.entry(RunNote.class, "note"),
           Map.entry(Obstacle.class, "obstacle"),

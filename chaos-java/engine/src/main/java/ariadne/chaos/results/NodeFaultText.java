@@ -130,9 +130,9 @@ final class NodeFaultText {
       case CORRUPTION -> had + "its data corrupted";
       case LOSS -> had + "unreliable links";
       case LATE -> had + "a broken connection";
-      case MEMBERSHIP -> was + "in a membership change";
+      case MEMBERSHIP, LEAVE -> was + "in a membership change";
       case LEAD -> was + "in forced elections";
-      case KILL, PAUSE, DELAY, PROGRAM, RESTART, LAG, MAINTAIN, UPGRADE ->
+      case KILL, PAUSE, DELAY, PROGRAM, RESTART, LAG, MAINTAIN, UPGRADE, TRANSFER ->
           was + kind.traits().done();
       case CLIENT_RESET, CLIENT_HALF, CLIENT_SLOW -> had + "disturbed client connections";
     };

@@ -1,5 +1,6 @@
 package ariadne.chaos.results;
 
+import ariadne.chaos.analysis.JournalEntries.ClientTotals;
 import ariadne.chaos.analysis.JudgedTest;
 import ariadne.chaos.analysis.ReplicaChecks;
 import ariadne.chaos.plan.FailoverDefaults;
@@ -46,8 +47,18 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
 
   /** The most important conditions that the test did not create. */
   List<String> untested(JudgedTest result) {
-    List<String> gaps =
-        new ArrayList<>(ScenarioResult.untested(new FaultSummary(result).classicScenarios()));
+    Optional<UnreachedParts> parts =
+        result
+            .recorded()
+            .journal()
+            .last(ClientTotals.class)
+            .map(it -> new UnreachedParts(result, injected, it));
+    List<ScenarioResult> scenarios =
+        new FaultSummary(result)
+            .classicScenarios().stream()
+                .filter(it -> parts.filter(all -> all.explains(it)).isEmpty())
+                .toList();
+    List<String> gaps = new ArrayList<>(ScenarioResult.untested(scenarios));
     for (Map.Entry<FaultKind, String> fault : BASIC_FAULTS) {
       FaultKind kind = fault.getKey();
       if (!injected.contains(kind) && (plan.nodes() > 1 || !kind.traits().needsOthers())) {
@@ -73,6 +84,7 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
         && result.recorded().nemesis().failovers().failovers() < RAPID_FAILOVERS) {
       gaps.add("rapid failovers");
     }
+    parts.ifPresent(it -> gaps.addAll(it.phrases()));
     gaps.add("other workloads");
     return plan.rounds() > 1 ? List.of("in the last round: " + String.join(", ", gaps)) : gaps;
   }

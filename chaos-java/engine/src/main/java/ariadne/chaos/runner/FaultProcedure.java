@@ -12,10 +12,13 @@ final class FaultProcedure {
   private final CountDownLatch due = new CountDownLatch(1);
   private final CountDownLatch alone = new CountDownLatch(1);
   private final Thread thread;
+  private volatile boolean isOut;
+  private volatile boolean awaitsEnd;
   private volatile String idleBecause = "";
   private volatile Exception failure;
 
   FaultProcedure(NodeOperator operator, Fault fault) {
+    isOut = fault.kind() == FaultKind.LEAVE;
     thread = Thread.ofPlatform().daemon().name(fault.text()).start(() -> run(operator, fault));
   }
 
@@ -37,6 +40,8 @@ final class FaultProcedure {
             case LEAD -> operator.elect(fault.nodes());
             case UPGRADE -> operator.upgrade(fault.nodes());
             case MEMBERSHIP -> operator.replace(fault.nodes());
+            case LEAVE -> operator.removeUntil(fault.nodes(), this::awaitEnd, () -> isOut = false);
+            case TRANSFER -> operator.transfer(fault.nodes());
             default -> throw new IllegalArgumentException(fault.kind() + " has no procedure");
           };
     } catch (InterruptedException e) {
@@ -44,6 +49,21 @@ final class FaultProcedure {
     } catch (IOException | RuntimeException e) {
       failure = e;
     }
+  }
+
+  private void awaitEnd() throws InterruptedException {
+    awaitsEnd = true;
+    due.await();
+  }
+
+  /** Whether it has work to do before the fault's end is due. */
+  boolean isWorking() {
+    return thread.isAlive() && !awaitsEnd;
+  }
+
+  /** Whether its nodes may be no members of the cluster, also after its end. */
+  boolean mayBeOut() {
+    return isOut;
   }
 
   /** Tells it that the fault's end is due, and returns whether it still runs. */

@@ -45,6 +45,7 @@ import ariadne.faults.kinds.FaultLimits;
 import ariadne.faults.kinds.LifecycleFault;
 import ariadne.faults.kinds.PowerFault;
 import ariadne.faults.kinds.PowerLoss;
+import ariadne.faults.kinds.ReplacementFault;
 import ariadne.faults.schedule.ScheduledFault;
 import ariadne.faults.steps.FailoverCounts;
 import ariadne.faults.steps.FaultSchedule;
@@ -122,6 +123,7 @@ final class NemesisRecorder implements NemesisListener {
 
   /**
    * @param planned the faults to cause
+   * @param resends whether any client resends updates
    * @param eventListener gets a line for each fault that starts
    */
   NemesisRecorder(
@@ -130,6 +132,7 @@ final class NemesisRecorder implements NemesisListener {
       Lab lab,
       ClusterUnderTest cluster,
       TimeScale scale,
+      boolean resends,
       NodeOperator operator,
       HistoryRecorder recorder,
       RoundJournal journal,
@@ -150,7 +153,7 @@ final class NemesisRecorder implements NemesisListener {
         new NemesisRunner(
             lab, planned, plan.limits(), cluster::leaders, this, NemesisClock.system());
     this.length = new TestLength(plan.timeLimitSeconds() * 1000L, plan.runsOn());
-    this.steps = TestSteps.of(plan, planned.steps(), length, lab, clockNanos, stalls);
+    this.steps = TestSteps.of(plan, planned.steps(), length, lab, resends, clockNanos, stalls);
     this.failover = steps.map(TestSteps::watch);
     failover.ifPresent(runner::add);
     if (plan.schedule().isEmpty() && !plan.choices().isEmpty()) {
@@ -395,6 +398,11 @@ final class NemesisRecorder implements NemesisListener {
     return procedures.containsKey(start) && procedures.get(start).isBusy(isAlone);
   }
 
+  @Override
+  public boolean isWorking(NemesisEvent start) {
+    return procedures.containsKey(start) && procedures.get(start).isWorking();
+  }
+
   /** Whether a fault is active that should not be cut short. */
   synchronized boolean isInProcedure() {
     return runner.failure().isEmpty()
@@ -517,7 +525,14 @@ final class NemesisRecorder implements NemesisListener {
 
   @Override
   public synchronized void onFaultEnding(NemesisEvent start) {
-    String idleBecause = procedures.containsKey(start) ? procedures.remove(start).finish() : "";
+    FaultProcedure procedure = procedures.remove(start);
+    String idleBecause = procedure == null ? "" : procedure.finish();
+    if (procedure != null && procedure.mayBeOut()) {
+      // Such a node owes nothing, like one whose replacement has begun.
+      Fault fault = start.fault();
+      unfinished.put(
+          start, new FaultMeter(lab, new ReplacementFault(fault.shape(), fault.nodes())));
+    }
     if (!idleBecause.isEmpty()) {
       notReal(start, shortText(start.fault()) + " had no effect: " + idleBecause);
     }
@@ -549,7 +564,7 @@ final class NemesisRecorder implements NemesisListener {
     // A cut or a kill that another fault has anticipated still lasts as long as it was planned.
     boolean isEvidence =
         idleBecause.isEmpty()
-            || EnumSet.of(FaultKind.PARTITION, FaultKind.LAG, FaultKind.KILL)
+            || EnumSet.of(FaultKind.PARTITION, FaultKind.LAG, FaultKind.KILL, FaultKind.LEAVE)
                 .contains(fault.kind());
     if (idleBecause.isEmpty() && fault instanceof PowerFault power) { // It was a kill in any case.
       idleBecause = unusedDisks(power);

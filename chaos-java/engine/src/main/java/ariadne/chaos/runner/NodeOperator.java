@@ -8,6 +8,7 @@ import ariadne.chaos.lab.Lab;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.plan.TargetFolder;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.runner.RunningRound.LabStep;
 import ariadne.chaos.targets.TargetNodes;
 import ariadne.chaos.workload.Database;
 import ariadne.chaos.workload.Database.ReplyStatus;
@@ -17,6 +18,8 @@ import ariadne.faults.kinds.FaultKind;
 import ariadne.faults.kinds.LifecycleFault;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -37,6 +40,10 @@ import java.util.stream.IntStream;
  */
 final class NodeOperator {
   private static final int SHUTDOWN_SECONDS = 15;
+
+  /** A store may refuse a change of members for some seconds after a fault. */
+  private static final int LEAVE_SECONDS = 8;
+
   private static final int PROGRAM_SECONDS = 30;
   private static final int OUTAGE_SECONDS = 10;
   private static final int LAG_SECONDS = 60;
@@ -52,6 +59,7 @@ final class NodeOperator {
   private final Consumer<String> eventListener;
   private final Set<String> upgraded = ConcurrentHashMap.newKeySet();
   private final AtomicInteger replacements = new AtomicInteger();
+  private volatile boolean ignoresSigterm;
 
   private interface AwaitedState {
     boolean isReached() throws InterruptedException;
@@ -67,11 +75,14 @@ final class NodeOperator {
 
   /** Waits for nodes that got SIGTERM, and kills those that take too long. */
   String awaitExit(List<String> nodes) throws InterruptedException {
-    await(SHUTDOWN_SECONDS, () -> nodes.stream().noneMatch(lab::isRunning));
+    return awaitExit(nodes, ignoresSigterm ? 1 : SHUTDOWN_SECONDS);
+  }
+
+  private String awaitExit(List<String> nodes, int seconds) throws InterruptedException {
+    ignoresSigterm |= !await(seconds, () -> nodes.stream().noneMatch(lab::isRunning));
     for (String node : nodes) {
       if (lab.isRunning(node)) {
-        eventListener.accept(
-            node + " still runs " + SHUTDOWN_SECONDS + " s after SIGTERM; killing it");
+        eventListener.accept(node + " still runs " + seconds + " s after SIGTERM; killing it");
       }
       lab.kill(node); // Also what its main process has left behind.
     }
@@ -170,7 +181,7 @@ final class NodeOperator {
         return idleBecause.isEmpty() ? "" : "not all nodes are available";
       }
       lab.terminate(node);
-      idleBecause = awaitExit(List.of(node));
+      idleBecause = awaitExit(List.of(node), SHUTDOWN_SECONDS);
       lab.upgrade(node, new TargetNodes(plan.target().upgraded().orElseThrow()).program());
       lab.start(node);
       upgraded.add(node);
@@ -188,20 +199,97 @@ final class NodeOperator {
       }
       lab.kill(node);
       for (String program : List.of("leave", "join")) {
-        if (!folder.declaredProgram(program).isEmpty()
-            && !await(plan.startSeconds(), () -> runOnAPeer(program, node))) {
+        if (!folder.declaredProgram(program).isEmpty() && !runUntilDone(program, node)) {
           throw new LabException(
               program + " " + node + " keeps failing; see " + log(program, peers(node).getFirst()));
         }
       }
       lab.replace(node, replacements.incrementAndGet());
-      if (lab instanceof FaultyDisks disks) {
-        disks.syncDisks(true); // Else a power cut would bring the old directory back.
-      }
-      eventListener.accept(node + " joins with an empty disk");
+      onJoined(node);
       idleBecause = "";
     }
     return idleBecause;
+  }
+
+  /**
+   * Removes running members, and lets them join again with empty disks. A removal that the store
+   * refuses is tried again once the member is stopped, because it may have happened all the same.
+   *
+   * @param end waits until they are to join
+   * @param onWhole runs if all nodes are known to be members again
+   */
+  String removeUntil(List<String> nodes, LabStep end, Runnable onWhole)
+      throws InterruptedException {
+    List<String> removed = new ArrayList<>();
+    for (String node : nodes) {
+      lab.expectExit(node);
+      if (leave(node)) {
+        removed.add(node);
+        eventListener.accept(node + " is no longer a member");
+      }
+    }
+    end.run();
+    List<String> joined = new ArrayList<>();
+    for (String node : nodes) {
+      lab.kill(node);
+      if ((removed.contains(node) || leave(node)) && join(node)) {
+        joined.add(node);
+        onJoined(node);
+      } else {
+        lab.start(node);
+      }
+    }
+    if (joined.equals(nodes)) {
+      onWhole.run();
+    }
+    if (awaitHealthy(plan.startSeconds()) && removed.isEmpty()) {
+      onWhole.run();
+    }
+    return removed.isEmpty()
+        ? "the store refused to remove a running member"
+        : joined.containsAll(removed) ? "" : "the store refused to add the member again";
+  }
+
+  private boolean leave(String node) throws InterruptedException {
+    return await(
+        LEAVE_SECONDS,
+        () -> plan.isOwnDatabase() ? serving.cluster().remove(node) : runOnAPeer("leave", node));
+  }
+
+  private boolean join(String node) throws InterruptedException {
+    if (plan.isOwnDatabase()) {
+      serving.cluster().add(node);
+    } else if (runUntilDone("join", node)) {
+      lab.replace(node, replacements.incrementAndGet());
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  private void onJoined(String node) {
+    if (lab instanceof FaultyDisks disks) {
+      disks.syncDisks(true); // Else a power cut would bring the old directory back.
+    }
+    eventListener.accept(node + " joins with an empty disk");
+  }
+
+  private boolean runUntilDone(String program, String node) throws InterruptedException {
+    return await(plan.startSeconds(), () -> runOnAPeer(program, node));
+  }
+
+  /** Asks each node once to hand its leadership to the next node that runs. */
+  String transfer(List<String> nodes) throws InterruptedException {
+    boolean isDone = false;
+    for (String node : nodes) {
+      List<String> ring = new ArrayList<>(lab.roles().of(node).nodes());
+      Collections.rotate(ring, -ring.indexOf(node));
+      for (String next : ring.stream().skip(1).filter(lab::isRunning).limit(1).toList()) {
+        isDone |=
+            plan.isOwnDatabase() ? serving.cluster().nominate(next) : run("transfer", next, node);
+      }
+    }
+    return isDone ? "" : "the store refused it";
   }
 
   /** Runs {@code recover}, if it is declared and no node becomes available by itself. */

@@ -23,6 +23,7 @@ import ariadne.chaos.process.InterruptHandler;
 import ariadne.chaos.results.RunResult.StoredFinding;
 import ariadne.chaos.runner.RunningRound.LabStep;
 import ariadne.chaos.workload.Database;
+import ariadne.chaos.workload.ResendScope;
 import ariadne.chaos.workload.RoundDatabase;
 import java.io.IOException;
 import java.util.List;
@@ -63,6 +64,9 @@ final class TestRunner {
             round.lab(),
             cluster,
             round.serving().timeScale(),
+            plan.resends(plan.clientNodes())
+                && round.serving().resendScopes().values().stream()
+                    .anyMatch(ResendScope::allowsResends),
             operator,
             round.recorder(),
             journal,

@@ -1,6 +1,7 @@
 package ariadne.chaos.runner;
 
 import ariadne.chaos.analysis.PlayedSteps;
+import ariadne.chaos.lab.FaultyDisks;
 import ariadne.chaos.lab.Lab;
 import ariadne.chaos.nemesis.FailoverWatch;
 import ariadne.chaos.plan.TestSpec;
@@ -8,14 +9,17 @@ import ariadne.faults.kinds.FaultKind;
 import ariadne.faults.steps.ClassicPace;
 import ariadne.faults.steps.FailoverMoves;
 import ariadne.faults.steps.FaultSchedule;
+import ariadne.faults.steps.LabAbility;
 import ariadne.faults.steps.PaceSettings;
 import ariadne.faults.steps.ScenarioResult;
 import ariadne.faults.steps.ScenarioSource;
 import ariadne.faults.steps.StepPlayer;
 import ariadne.faults.steps.StepScript;
 import ariadne.faults.steps.TestLength;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongBinaryOperator;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -33,11 +37,21 @@ record TestSteps(
   /** Empty if the test has only faults with times and triggers. */
   static Optional<TestSteps> of(
       TestSpec plan,
-      StepScript script,
+      StepScript written,
       TestLength length,
       Lab lab,
+      boolean resends,
       LongSupplier clockNanos,
       StallMeter stalls) {
+    StepScript script = written.forEachOf(lab.nodes().size());
+    Set<LabAbility> abilities = EnumSet.noneOf(LabAbility.class);
+    if (lab instanceof FaultyDisks disks
+        && disks.replacedFiles(lab.nodes().getFirst()).isPresent()) {
+      abilities.add(LabAbility.SEES_FILES);
+    }
+    if (resends) {
+      abilities.add(LabAbility.RESENDS);
+    }
     PaceSettings settings =
         new PaceSettings(
             plan.seed(),
@@ -45,7 +59,8 @@ record TestSteps(
             plan.faultTiming(),
             lab.nodes(),
             length,
-            plan.contract().hasFixedPrimary());
+            plan.contract().hasFixedPrimary(),
+            abilities);
     Optional<FailoverMoves> moves =
         plan.pacesFailovers()
             ? Optional.of(new FailoverMoves(settings, plan.tempo().hasSomeMoves()))

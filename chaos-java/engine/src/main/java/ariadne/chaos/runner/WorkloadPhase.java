@@ -1,6 +1,7 @@
 package ariadne.chaos.runner;
 
 import ariadne.chaos.analysis.CoverageGoal;
+import ariadne.chaos.analysis.JournalEntries.ClientTotals;
 import ariadne.chaos.analysis.JournalEntries.WorkloadEnd;
 import ariadne.chaos.cluster.RoundClock;
 import ariadne.chaos.cluster.Supervisor;
@@ -9,9 +10,14 @@ import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.report.ElectedLeader;
 import ariadne.chaos.terminal.TestProgress;
 import ariadne.chaos.workload.Database;
+import ariadne.chaos.workload.ResendingClient;
+import ariadne.chaos.workload.ResendingClient.ResendRules;
 import ariadne.chaos.workload.RoundDatabase;
+import ariadne.faults.steps.LoadMix;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 
 /**
@@ -29,16 +35,34 @@ record WorkloadPhase(
     RunningCheck check) {
   private static final long POLL_NANOS = 200_000_000;
 
+  /** An update is resent for long enough to outlast a failover or a restart. */
+  private static final long MIN_RESEND_NANOS = 5_000_000_000L;
+
   void run() throws InterruptedException {
     TestSpec plan = round.plan();
     HistoryRecorder recorder = round.recorder();
     List<String> nodes = round.serving().clientNodes();
-    LongFunction<Database> clients =
-        it -> RoundDatabase.of(round.cluster().open(it), round.number());
+    long answerNanos = round.serving().timeScale().answerMillis() * 1_000_000;
+    ResendRules resends =
+        new ResendRules(
+            round.serving().resendScopes(),
+            nodes,
+            Math.max(MIN_RESEND_NANOS, 3 * answerNanos),
+            () -> round.clock().getAsLong() < endNanos() && recorder.isOpen(),
+            new LongAdder());
     stalls.start();
     WorkerThreads workers = new WorkerThreads(plan.concurrency());
     for (int i = 0; i < plan.workers(); i++) {
       String node = nodes.get(i % nodes.size());
+      boolean isResending = plan.resends(i);
+      LongFunction<Database> clients =
+          process -> {
+            Database client = round.cluster().open(process);
+            BooleanSupplier losesAnswers = () -> nemesis.load(node) == LoadMix.UNANSWERED;
+            return RoundDatabase.of(
+                isResending ? new ResendingClient(client, resends, losesAnswers) : client,
+                round.number());
+          };
       workers.start(
           new Worker(i, plan, round.workload(), clients, recorder, round.clock(), this::endNanos)
               .withLoad(() -> nemesis.load(node), nemesis::loadShare));
@@ -56,6 +80,11 @@ record WorkloadPhase(
       round.attempt(nemesis::heal);
     }
     workers.join(round.serving().timeScale().answerMillis());
+    round
+        .journal()
+        .add(
+            new ClientTotals(
+                resends.scopes(), resends.successes().sum(), round.workload().largestValueBytes()));
     round.journal().add(stalls.between(0, round.workloadEnd().nanos()).with(nemesis.writePauses()));
     nemesis.failovers().leaders().stream()
         .flatMap(it -> it.terms().stream())

@@ -43,7 +43,7 @@ final class MaelstromClusterTest {
               });
       MaelstromCluster cluster = new MaelstromCluster(lab, 1_000, problem -> {});
       List<TrialOperation> served = new ArrayList<>();
-      Workloads.named(workload.workload(), 1).adaptTo(served::add);
+      Workloads.named(workload.workload(), 1).adaptTo(it -> !it.isOptional() && served.add(it));
       NodeProbe probe = cluster.probes(served).getFirst();
       try (Database client = cluster.open(0)) {
         assertThat(probe.request().send("n1", () -> client).status())

@@ -38,10 +38,7 @@ final class CoverageSummaryTest {
             Contract.NONE);
 
     assertThat(summary.untested())
-        .containsExactly(
-            "requests to n2 during 1 partition",
-            "requests to n3 after 1 partition",
-            "requests to n4 during 1 partition and after 1 partition");
+        .containsExactly("requests to n2, n3 and n4 around some partitions");
     assertThat(summary.warnings(kind -> false))
         .singleElement()
         .asString()

@@ -27,8 +27,12 @@ final class RecordedVerdictsTest {
 # recording | verdict | its text has | and lacks
 deadlock-all | UNKNOWN | after a fault restarted n3. If a failover may | peers answered
 deadlock-primary | UNKNOWN | after a fault restarted n3. If a failover may | peers answered
+kills-only | VALID | with power cuts), retries (requests need {lab:client} and {lab:seq}) | scenario
+kills-only | VALID | clean stops (--nemesis restart), | scenario
+kills-only | VALID | changes of members (programs leave and join), leader transfers | scenario
 late-joiner | INVALID | n3 did not recover after it was killed | not every node
 missing-fsync | INVALID | the directory entry of store.wal | for 0.0 s
+resends | VALID | transactions (--workload append) | retries
 silent-tool | UNKNOWN | prints nothing if it gets no answer | Not linearizable
 stalled-machine | UNKNOWN | The machine had stood still | Invalid
 stopped-before-fault | INVALID | n1 served no write after 0.2 s | cut off

@@ -71,6 +71,7 @@ final class FaultLookTest {
             lab,
             new SilentCluster(),
             new TimeScale(0, 1_500),
+            false,
             null,
             new HistoryRecorder(() -> nanos),
             journal,

@@ -28,7 +28,9 @@ public enum FaultKind implements NamedOption {
   MAINTAIN(LifecycleFault.LifecycleTraits.maintain()),
   LEAD(LifecycleFault.LifecycleTraits.lead()),
   UPGRADE(LifecycleFault.LifecycleTraits.upgrade()),
-  LATE(new LateFault.LateTraits());
+  LATE(new LateFault.LateTraits()),
+  LEAVE(LifecycleFault.LifecycleTraits.leave()),
+  TRANSFER(LifecycleFault.LifecycleTraits.transfer());
 
   private final FaultTraits traits;
 
@@ -53,8 +55,8 @@ public enum FaultKind implements NamedOption {
       case PARTITION, DELAY, LOSS, LATE -> FaultScope.PEER_LINKS;
       case CLIENT_RESET, CLIENT_HALF, CLIENT_SLOW -> FaultScope.CLIENT_LINKS;
       case KILL, POWER, CORRUPTION -> FaultScope.CRASH;
-      case PAUSE, CLOCK, MEMBERSHIP, DISK, PROGRAM, RESTART, LAG, MAINTAIN, LEAD, UPGRADE ->
-          FaultScope.NODE;
+      case PAUSE, CLOCK, MEMBERSHIP, DISK, PROGRAM -> FaultScope.NODE;
+      case RESTART, LAG, MAINTAIN, LEAD, UPGRADE, LEAVE, TRANSFER -> FaultScope.NODE;
     };
   }
 
@@ -63,7 +65,7 @@ public enum FaultKind implements NamedOption {
     return switch (this) {
       case PARTITION, KILL, PAUSE, CLOCK, POWER, DISK, RESTART, LAG, MAINTAIN, LEAD, LATE -> true;
       case DELAY, LOSS, CLIENT_RESET, CLIENT_HALF, CLIENT_SLOW -> false;
-      case MEMBERSHIP, CORRUPTION, PROGRAM, UPGRADE -> false;
+      case MEMBERSHIP, CORRUPTION, PROGRAM, UPGRADE, LEAVE, TRANSFER -> false;
     };
   }
 

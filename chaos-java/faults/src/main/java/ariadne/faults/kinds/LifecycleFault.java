@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 
 /**
  * An ordinary event in the life of a node: a graceful restart, replication lag, maintenance, an
- * election or an upgrade. This class only signals processes and cuts links. The lab does the rest,
- * which takes as long as the database needs.
+ * election, a removal from the cluster or an upgrade. This class only signals processes and cuts
+ * links. The lab does the rest, which takes as long as the database needs.
  *
  * @param task the maintenance task; empty for the other kinds
  */
@@ -116,6 +116,28 @@ public record LifecycleFault(FaultKind kind, String shape, List<String> nodes, S
           FaultQuality.NEEDS_OTHERS);
     }
 
+    static FaultTraits leave() {
+      return new LifecycleTraits(
+          "leave",
+          "V",
+          FaultColour.BLUE,
+          "removed from the cluster",
+          "the running member is removed; in the end it joins again with an empty disk",
+          FaultQuality.STOPS_NODES,
+          FaultQuality.RESTARTS_NODES,
+          FaultQuality.NEEDS_OTHERS);
+    }
+
+    static FaultTraits transfer() {
+      return new LifecycleTraits(
+          "transfer",
+          "F",
+          FaultColour.VIOLET,
+          "asked to hand over the leadership",
+          "the node is asked to hand its leadership to the next node",
+          FaultQuality.NEEDS_OTHERS);
+    }
+
     /** In a schedule, a plain {@code upgrade} belongs to the simulator. */
     static FaultTraits upgrade() {
       return new LifecycleTraits(
@@ -144,6 +166,8 @@ public record LifecycleFault(FaultKind kind, String shape, List<String> nodes, S
       return switch (kind()) {
         case MAINTAIN -> "a target with the key and the program `maintain`";
         case LEAD -> "a target with the program `primaries`";
+        case LEAVE -> "Ariadne's own database, or a target with the programs `leave` and `join`";
+        case TRANSFER -> "Ariadne's own database, or a target with the program `transfer`";
         case UPGRADE -> "`--upgrade` or `--upgrade-image`";
         default -> "";
       };
@@ -178,7 +202,11 @@ public record LifecycleFault(FaultKind kind, String shape, List<String> nodes, S
     Fault draw(
         NemesisChoice.FaultShape shape, List<String> nodes, List<String> leaders, Random random) {
       List<String> hit = FaultTargets.draw(shape, nodes, leaders, random);
-      if (kind() == FaultKind.LEAD && leaders.containsAll(hit)) { // That would change nothing.
+      List<String> leading = leaders.stream().filter(shape.among(nodes)::contains).toList();
+      if (kind() == FaultKind.TRANSFER && !leading.isEmpty()) {
+        hit = leading.subList(0, 1);
+      } else if (kind() == FaultKind.LEAD
+          && leaders.containsAll(hit)) { // That would change nothing.
         hit =
             shape.among(nodes).stream()
                 .filter(it -> !leaders.contains(it))

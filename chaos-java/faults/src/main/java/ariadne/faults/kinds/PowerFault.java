@@ -19,6 +19,9 @@ public record PowerFault(
   /** The words before a pattern in a schedule file. */
   static final String AT = "at";
 
+  /** In place of a pattern: the next call that renames, shortens or deletes any file. */
+  public static final String REPLACEMENT = ":replace";
+
   /** The name of the shape, and its word in a schedule file. */
   public static final String SILENT = "silent";
 
@@ -34,7 +37,11 @@ public record PowerFault(
   @Override
   public String description() {
     return FaultFormatter.list(nodes)
-        + (file.isEmpty() ? "" : " in the next write to " + file)
+        + switch (file) {
+          case "" -> "";
+          case REPLACEMENT -> " in the next replacement of a file";
+          default -> " in the next write to " + file;
+        }
         + (isSilent ? ", silently" : "")
         + switch (loss) {
           case UNFORCED -> "";

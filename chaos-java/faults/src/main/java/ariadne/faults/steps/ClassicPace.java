@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The default pace. It supplies the scenarios of the resource {@code classic-scenarios.txt} that
@@ -21,8 +23,18 @@ public final class ClassicPace implements ScenarioSource {
   static final List<FaultScenario> ALL =
       StepScript.parse(StepScript.resource("classic-scenarios.txt")).scenarios();
 
+  /** The scenarios of elections and replication, which any store with failovers can have. */
+  static final Set<String> BASIC =
+      ALL.stream()
+          .filter(it -> it.steps().stream().allMatch(ClassicPace::isBasic))
+          .map(FaultScenario::name)
+          .collect(Collectors.toSet());
+
   /** A store that fails over gets so many attempts at a scenario that a pass does not need. */
   private static final int MAX_ATTEMPTS = 3;
+
+  /** One with a procedure or a wait for a file takes long, and gets only so many. */
+  private static final int MAX_SLOW_ATTEMPTS = 2;
 
   /** A test that runs on has at least this long for the failovers after the scenarios. */
   private static final long MIN_FAILOVERS_MILLIS = 15_000;
@@ -43,10 +55,13 @@ public final class ClassicPace implements ScenarioSource {
   private final TestLength length;
   private final StepLimits limits;
   private final List<FaultScenario> allowed;
+  private final Set<LabAbility> abilities;
   private final Optional<FailoverMoves> sequel;
   private final long minSequelMillis;
 
-  /** Only a scenario that a pass needs begins after this time. */
+  /**
+   * After this time, only a needed scenario begins, or a first attempt at one that is not basic.
+   */
   private final long lastStartMillis;
 
   private boolean isPlaying = true;
@@ -66,6 +81,7 @@ public final class ClassicPace implements ScenarioSource {
     limits = new StepLimits(settings.limits(), settings.nodes());
     mayHold = !settings.hasFixedPrimary();
     allowed = allowed(settings.limits(), settings.nodes());
+    abilities = settings.abilities();
     long limitMillis = length.endMillis();
     // Random faults leave the cluster alone for most of the time, so they need more of it.
     minSequelMillis = sequel.isPresent() ? MIN_FAILOVERS_MILLIS : limitMillis * 3 / 4;
@@ -74,19 +90,32 @@ public final class ClassicPace implements ScenarioSource {
   }
 
   private static List<FaultScenario> allowed(FaultLimits limits, List<String> nodes) {
-    return ALL.stream().flatMap(it -> new StepLimits(limits, nodes).within(it).stream()).toList();
+    return ALL.stream()
+        .flatMap(it -> new StepLimits(limits, nodes).within(it.forEachOf(nodes.size())).stream())
+        .toList();
   }
 
   /** Whether a test with these limits may play any scenario. */
   public static boolean hasScenarios(FaultLimits limits) {
     return limits.nodes() >= MIN_NODES
-        && !allowed(limits, StepScript.nodes(limits.nodes())).isEmpty();
+        && allowed(limits, StepScript.nodes(limits.nodes())).stream()
+            .anyMatch(it -> BASIC.contains(it.name()));
+  }
+
+  private static boolean isBasic(WrittenStep step) {
+    return step.isPossibleWith(Set.of())
+        && step.exampleFaults(StepScript.ANY_NODES).stream()
+            .noneMatch(it -> FailoverFaults.PROCEDURES.contains(it.kind()));
+  }
+
+  private boolean isPossible(FaultScenario scenario) {
+    return scenario.steps().stream().allMatch(it -> it.isPossibleWith(abilities));
   }
 
   /** Whether a pass needs this scenario. Those that wait for a turn assume plain Raft or Paxos. */
   static boolean isRequired(String name) {
     return ALL.stream()
-        .filter(it -> it.name().equals(name))
+        .filter(it -> it.name().equals(name) && BASIC.contains(name))
         .anyMatch(
             it -> it.steps().stream().noneMatch(step -> step.end().trigger() == StepTrigger.TURN));
   }
@@ -128,13 +157,24 @@ public final class ClassicPace implements ScenarioSource {
     boolean failsOver = player.leaders().finding().succession() == Succession.FAILS_OVER;
     long boundMillis =
         Math.max(length.usualBoundMillis(), FAILOVERS_PER_TEST * player.meter().failoverMillis());
-    boolean insists = failsOver && length.isOpenEnded() && nowMillis < boundMillis;
+    boolean hasTime = length.isOpenEnded() && nowMillis < boundMillis;
+    boolean insists = failsOver && hasTime;
     int maxAttempts = nowMillis >= lastStartMillis ? 0 : failsOver ? MAX_ATTEMPTS : 1;
     return allowed.stream()
-        .filter(
-            it -> attempts(it, player).size() < maxAttempts || (insists && isRequired(it.name())))
+        .filter(this::isPossible)
+        .filter(it -> BASIC.contains(it.name()) || attempts(it, player).size() < MAX_SLOW_ATTEMPTS)
+        .filter(it ->
+            attempts(it, player).size() < maxAttempts
+                || (insists && isRequired(it.name()))
+                || (hasTime && !BASIC.contains(it.name()) && attempts(it, player).isEmpty()))
         .filter(it -> attempts(it, player).stream().allMatch(one -> one.outcome().isCurable()))
-        .min(Comparator.comparingInt(it -> attempts(it, player).size()));
+        .min(Comparator.comparingInt(it -> rank(it, attempts(it, player).size())));
+  }
+
+  /** A needed scenario gets its second attempt before those that no pass needs take the time. */
+  private static int rank(FaultScenario scenario, int attempts) {
+    boolean isFirstPass = attempts == 0 && BASIC.contains(scenario.name());
+    return isFirstPass || isRequired(scenario.name()) ? attempts : attempts + 2;
   }
 
   private static List<ScenarioResult> attempts(FaultScenario scenario, StepPlayer player) {
@@ -161,8 +201,13 @@ public final class ClassicPace implements ScenarioSource {
   }
 
   @Override
-  public boolean aimsAtLeader() {
+  public boolean isStrict() {
     return true;
+  }
+
+  @Override
+  public boolean aimsAtLeader(String scenario) {
+    return BASIC.contains(scenario);
   }
 
   /** The share of the planned requests that clients should send. Any thread may ask. */
@@ -191,9 +236,9 @@ public final class ClassicPace implements ScenarioSource {
       attempts(scenario, player).forEach(it -> all.add(judged(it, succession)));
       if (attempts(scenario, player).isEmpty()) {
         boolean isAllowed = allowed.stream().anyMatch(it -> it.name().equals(name));
-        all.add(
-            new ScenarioResult(
-                name, isAllowed ? ScenarioOutcome.UNFINISHED : ScenarioOutcome.OMITTED, 0, 0));
+        ScenarioOutcome outcome =
+            isPossible(scenario) ? ScenarioOutcome.UNFINISHED : ScenarioOutcome.IMPOSSIBLE;
+        all.add(new ScenarioResult(name, isAllowed ? outcome : ScenarioOutcome.OMITTED, 0, 0));
       }
     }
     return all;
@@ -201,6 +246,9 @@ public final class ClassicPace implements ScenarioSource {
 
   /** A scenario is about a leader and its successor, so it needs a store that has both. */
   private static ScenarioResult judged(ScenarioResult attempt, Succession succession) {
+    if (attempt.outcome() == ScenarioOutcome.NO_REPLACEMENT) {
+      return attempt;
+    }
     return switch (succession) {
       case FAILS_OVER -> attempt;
       case NEVER_REPLACED -> attempt.with(ScenarioOutcome.NO_FAILOVER);

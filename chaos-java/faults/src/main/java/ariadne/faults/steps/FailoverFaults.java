@@ -20,6 +20,10 @@ public final class FailoverFaults {
       List.of(
           FaultKind.PARTITION, FaultKind.KILL, FaultKind.PAUSE, FaultKind.CLOCK, FaultKind.POWER);
 
+  /** The procedures that only the classic scenarios time. */
+  public static final List<FaultKind> PROCEDURES =
+      List.of(FaultKind.RESTART, FaultKind.LEAVE, FaultKind.TRANSFER);
+
   /** The first of these kinds that a test has isolates the minority. */
   public static final List<FaultKind> ISOLATING =
       List.of(FaultKind.PARTITION, FaultKind.PAUSE, FaultKind.KILL, FaultKind.POWER);

@@ -40,9 +40,18 @@ public record FailoverStep(
   Set<String> victims() {
     Set<String> victims = new HashSet<>(minority);
     faults.stream()
-        .filter(it -> it.kind() == FaultKind.PAUSE || it.killsAtOnce())
+        .filter(it -> stopsProcesses(it) || it.kind() == FaultKind.PAUSE)
         .forEach(it -> victims.addAll(it.nodes()));
     return victims;
+  }
+
+  /** Whether nodes must start again after this step. */
+  boolean needsRestarts() {
+    return faults.stream().anyMatch(FailoverStep::stopsProcesses);
+  }
+
+  private static boolean stopsProcesses(Fault fault) {
+    return fault.killsAtOnce() || fault.kind() == FaultKind.RESTART;
   }
 
   /** Whether the step isolates nodes, and leaves the others and their clients alone. */

@@ -127,7 +127,10 @@ public record FaultSchedule(
       return new FaultSchedule(List.of()); // Its random faults are drawn after the scenarios.
     } else if (pace == FaultPace.FAILOVER) {
       List<NemesisChoice> others =
-          choices.stream().filter(choice -> !FailoverFaults.times(choice)).toList();
+          choices.stream()
+              .filter(choice ->
+                  FailoverFaults.runsBeside(choice.kind()) && !FailoverFaults.times(choice))
+              .toList();
       return new FaultSchedule(ScheduleDraw.draw(seed, others, timing, roles, durationMillis));
     }
     FaultTiming paced =

@@ -198,13 +198,16 @@ final class LeaderEvidence {
     return reported.isEmpty() && !hasSeveral && !writer.exists() && controls + misses == 0;
   }
 
-  /** Sharded and leaderless stores stall too, but not just for the isolation of one node. */
+  /**
+   * Sharded and leaderless stores stall too, but not just for the isolation of one node. A single
+   * stall may be chance.
+   */
   private boolean hasOneLeader() {
     if (writer.exists() || hasSeveral) {
       return writer.exists();
     }
     return reported.isEmpty()
-        ? !needsControl() && hits > strayStalls + contradictions
+        ? !needsControl() && hits > Math.max(1, strayStalls + contradictions)
         : hits >= misses;
   }
 

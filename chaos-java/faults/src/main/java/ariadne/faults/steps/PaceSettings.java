@@ -3,6 +3,7 @@ package ariadne.faults.steps;
 import ariadne.faults.kinds.FaultLimits;
 import ariadne.faults.schedule.FaultTiming;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The settings of a test that its scenarios and failovers depend on.
@@ -17,4 +18,5 @@ public record PaceSettings(
     FaultTiming timing,
     List<String> nodes,
     TestLength length,
-    boolean hasFixedPrimary) {}
+    boolean hasFixedPrimary,
+    Set<LabAbility> abilities) {}

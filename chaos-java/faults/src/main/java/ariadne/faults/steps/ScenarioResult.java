@@ -23,10 +23,13 @@ public record ScenarioResult(
     MISSED_LEADER("missed the leader"),
     SKIPPED("a fault was skipped"),
     UNFINISHED("no time"),
+    NO_REPLACEMENT("no node replaced a file"),
     NO_FAILOVER("no other node ever led"),
     NO_LEADER("no single leader is known"),
     /** The test does not allow its faults. */
-    OMITTED("need other faults");
+    OMITTED("need other faults"),
+    /** It needs a {@link LabAbility} that the test lacks. */
+    IMPOSSIBLE("not possible with this lab and store");
 
     private final String phrase;
 
@@ -77,7 +80,7 @@ public record ScenarioResult(
       if (outcome != ScenarioOutcome.HAPPENED && !names.isEmpty()) {
         String noun = names.size() == 1 ? "the scenario " : "the scenarios ";
         String named =
-            names.size() == ClassicPace.ALL.size()
+            names.containsAll(ClassicPace.BASIC)
                 ? "all scenarios"
                 : noun + FaultFormatter.list(names);
         phrases.add(named + " (" + outcome.phrase + ")");

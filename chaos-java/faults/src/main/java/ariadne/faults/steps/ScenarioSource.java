@@ -16,8 +16,13 @@ public interface ScenarioSource {
     return usualMillis;
   }
 
-  /** Whether a scenario counts only if it hit the leader, with all its faults. */
-  default boolean aimsAtLeader() {
+  /** Whether a scenario counts only if it was played to its end, with all its faults. */
+  default boolean isStrict() {
+    return false;
+  }
+
+  /** Whether this scenario counts only if it hit the leader. */
+  default boolean aimsAtLeader(String scenario) {
     return false;
   }
 

@@ -8,8 +8,14 @@ import java.math.BigDecimal;
  * @param turn of an election, for {@link StepTrigger#TURN}; see {@link ElectionDetector}
  * @param lingerMillis for how long the step goes on after its event, or its whole length
  * @param timeoutMillis the longest wait for the event; 0 for that of the test
+ * @param role whose files are watched, for {@link StepTrigger#REPLACE}; else empty
  */
-public record StepEnd(StepTrigger trigger, int turn, long lingerMillis, long timeoutMillis) {
+public record StepEnd(
+    StepTrigger trigger, int turn, long lingerMillis, long timeoutMillis, String role) {
+  public StepEnd(StepTrigger trigger, int turn, long lingerMillis, long timeoutMillis) {
+    this(trigger, turn, lingerMillis, timeoutMillis, "");
+  }
+
   /** The event that a step waits for. */
   public enum StepTrigger {
     /** None. */
@@ -17,7 +23,9 @@ public record StepEnd(StepTrigger trigger, int turn, long lingerMillis, long tim
     /** A node that is not isolated acknowledges a write which began during the step. */
     WRITE,
     /** An election among those nodes reaches a turn, whose message is not yet delivered. */
-    TURN
+    TURN,
+    /** A node renames, shortens or deletes a file, as it does when it saves a snapshot. */
+    REPLACE
   }
 
   static StepEnd after(long millis) {
@@ -36,16 +44,18 @@ public record StepEnd(StepTrigger trigger, int turn, long lingerMillis, long tim
         trigger,
         turn,
         (long) (linger * lingerMillis),
-        (long) (Math.max(1, factor) * timeoutMillis));
+        (long) (Math.max(1, factor) * timeoutMillis),
+        role);
   }
 
   /** The end of the step's line in a schedule file. */
   String text() {
     String within = timeoutMillis == 0 ? "" : " within " + seconds(timeoutMillis);
+    String linger = lingerMillis == 0 ? "" : " + " + seconds(lingerMillis);
     return switch (trigger) {
       case TIME -> "for " + seconds(lingerMillis);
-      case WRITE ->
-          "until write" + (lingerMillis == 0 ? "" : " + " + seconds(lingerMillis)) + within;
+      case WRITE -> "until write" + linger + within;
+      case REPLACE -> "until replace " + role + linger + within;
       case TURN -> "until turn " + turn + within;
     };
   }

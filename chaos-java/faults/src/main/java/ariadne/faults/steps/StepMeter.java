@@ -1,6 +1,5 @@
 package ariadne.faults.steps;
 
-import ariadne.faults.kinds.Fault;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -84,7 +83,7 @@ final class StepMeter {
     if (step.pausesWrites() && lastWriteMillis > 0) {
       lastWriteMillis = nowMillis; // That time counts neither for nor against the store.
     }
-    isRestarting |= next.faults().stream().anyMatch(Fault::killsAtOnce);
+    isRestarting |= next.needsRestarts();
     step = next;
   }
 

@@ -33,7 +33,7 @@ final class StepParser {
       Pattern.compile(
           "\\S+ (.+) (?:for "
               + SECONDS
-              + "|until (?:write(?: ?\\+ ?"
+              + "|until (?:(?:write|replace (?<role>\\w+))(?: ?\\+ ?"
               + SECONDS
               + ")?|turn ([1-9]\\d?))(?: within "
               + SECONDS
@@ -50,7 +50,10 @@ final class StepParser {
           FaultKind.LOSS,
           FaultKind.LATE,
           FaultKind.POWER,
-          FaultKind.DISK);
+          FaultKind.DISK,
+          FaultKind.RESTART,
+          FaultKind.LEAVE,
+          FaultKind.TRANSFER);
 
   private final List<FaultScenario> scenarios = new ArrayList<>();
   private final List<WrittenStep> steps = new ArrayList<>();
@@ -144,6 +147,7 @@ final class StepParser {
     List<String> actions =
         text.equals(WrittenStep.NO_FAULTS) ? List.of() : List.of(text.split(" ?, ?", -1));
     WrittenStep step = new WrittenStep(number, keepsRoles, actions, end(words), time);
+    step = keepsRoles ? step.following(steps.getLast()) : step;
     for (Fault fault : step.exampleFaults(StepScript.ANY_NODES)) {
       FaultKind kind = fault.kind();
       require(KINDS.contains(kind), kind.label() + " can't be part of a step; give it a time");
@@ -155,15 +159,15 @@ final class StepParser {
     if (words.group(2) != null) {
       return StepEnd.after(ScheduleParser.millis(words.group(2)));
     }
-    long timeoutMillis = words.group(5) == null ? 0 : ScheduleParser.millis(words.group(5));
-    require(words.group(5) == null || timeoutMillis > 0, "within needs at least 0.001 s");
-    return words.group(4) != null
-        ? new StepEnd(StepTrigger.TURN, Integer.parseInt(words.group(4)), 0, timeoutMillis)
-        : new StepEnd(
-            StepTrigger.WRITE,
-            0,
-            words.group(3) == null ? 0 : ScheduleParser.millis(words.group(3)),
-            timeoutMillis);
+    long timeoutMillis = words.group(6) == null ? 0 : ScheduleParser.millis(words.group(6));
+    require(words.group(6) == null || timeoutMillis > 0, "within needs at least 0.001 s");
+    if (words.group(5) != null) {
+      return new StepEnd(StepTrigger.TURN, Integer.parseInt(words.group(5)), 0, timeoutMillis);
+    }
+    long lingerMillis = words.group(4) == null ? 0 : ScheduleParser.millis(words.group(4));
+    return words.group("role") == null
+        ? new StepEnd(StepTrigger.WRITE, 0, lingerMillis, timeoutMillis)
+        : new StepEnd(StepTrigger.REPLACE, 0, lingerMillis, timeoutMillis, words.group("role"));
   }
 
   private static void require(boolean holds, String problem) {

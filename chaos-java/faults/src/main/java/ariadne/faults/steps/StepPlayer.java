@@ -72,6 +72,8 @@ public final class StepPlayer {
   private boolean isChanging;
   private boolean isWaiting = true;
   private boolean isFinished;
+  private boolean isBusy;
+  private boolean seesReplacements;
   private boolean seesTraffic;
   private boolean seesCandidates;
 
@@ -117,7 +119,7 @@ public final class StepPlayer {
   /** Returns the next step if it is due. The caller injects it, and then calls {@link #began}. */
   public Optional<FailoverStep> poll(long nowMillis) {
     source.onPoll(nowMillis);
-    if (isChanging || isFinished || (nowMillis < dueMillis && !isHoldDue)) {
+    if (isChanging || isFinished || isBusy || (nowMillis < dueMillis && !isHoldDue)) {
       return Optional.empty();
     } else if (isHoldDue) {
       return change(hold.of(written, roles, true).orElse(written));
@@ -168,7 +170,10 @@ public final class StepPlayer {
   }
 
   private void onTimeout(long nowMillis) {
-    if (isEstimating()) {
+    if (written.end().trigger() == StepTrigger.REPLACE) {
+      lower(seesReplacements ? ScenarioOutcome.INEFFECTIVE : ScenarioOutcome.NO_REPLACEMENT);
+      coming.removeIf(it -> !seesReplacements && it.recordedMillis().isEmpty());
+    } else if (isEstimating()) {
       lower(ScenarioOutcome.ESTIMATED);
     } else if (hasCandidate) {
       lower(ScenarioOutcome.MISSED); // The hold may have cost the candidate its election.
@@ -189,7 +194,7 @@ public final class StepPlayer {
   }
 
   private void endScenario(long nowMillis) {
-    if (source.aimsAtLeader() && !leaders.wasHit()) {
+    if (source.aimsAtLeader(playing.orElseThrow().name()) && !leaders.wasHit()) {
       lower(ScenarioOutcome.MISSED_LEADER);
     }
     ScenarioResult result = playing.orElseThrow();
@@ -264,7 +269,7 @@ public final class StepPlayer {
               dueMillis,
               nowMillis + REST_MILLIS); // The nodes that returned may have forced an election.
     }
-    if (!isNew || !isWaiting) {
+    if (!isNew || !isWaiting || written.end().trigger() == StepTrigger.REPLACE) {
       return;
     }
     isWaiting = false;
@@ -286,6 +291,24 @@ public final class StepPlayer {
         && nowMillis - meter.isolatedMillis() < WriteGaps.MIN_FAILOVER_MILLIS) {
       dueMillis = Math.max(dueMillis, meter.isolatedMillis() + MIN_ISOLATION_MILLIS);
     }
+  }
+
+  /** The nodes whose files the step waits for, from the moment at which {@link #poll} gave it. */
+  public List<String> watchedNodes() {
+    return isWaiting || isChanging ? written.watchedNodes(roles, nodes) : List.of();
+  }
+
+  /** One of the {@link #watchedNodes} has replaced a file. Call it once the step has begun. */
+  public void onReplacement(long nowMillis) {
+    seesReplacements = true;
+    fired.add(written);
+    isWaiting = false;
+    dueMillis = nowMillis + written.end().lingerMillis();
+  }
+
+  /** No step ends while the lab is busy with a procedure, such as the removal of a member. */
+  public void setBusy(boolean isBusyNow) {
+    isBusy = isBusyNow;
   }
 
   /** The target reports a new leader. */
@@ -334,7 +357,7 @@ public final class StepPlayer {
 
   /** The lab could not inject a fault of the current step. */
   public void onSkipped() {
-    if (source.aimsAtLeader()) {
+    if (source.isStrict()) {
       lower(ScenarioOutcome.SKIPPED);
     }
   }
@@ -388,7 +411,7 @@ public final class StepPlayer {
   /** The attempts so far. One that still waits for a step or an event is unfinished. */
   public List<ScenarioResult> results() {
     List<ScenarioResult> all = new ArrayList<>(results);
-    boolean isComplete = !source.aimsAtLeader() && coming.isEmpty() && !isWaiting && !isChanging;
+    boolean isComplete = !source.isStrict() && coming.isEmpty() && !isWaiting && !isChanging;
     playing.ifPresent(it -> all.add(isComplete ? it : it.with(ScenarioOutcome.UNFINISHED)));
     return all;
   }

@@ -14,7 +14,10 @@ import java.util.Optional;
 record StepRoles(List<String> order, String candidate) {
   static final String NAMES =
       "leader, follower1, follower2 and so on, followers, minority, majority, quorum, pivot,"
-          + " candidate and all";
+          + " candidate, each and all";
+
+  /** A step with this role is repeated for every node before it is played. */
+  static final String EACH = "each";
 
   StepRoles {
     order = List.copyOf(order);
@@ -36,7 +39,7 @@ record StepRoles(List<String> order, String candidate) {
     int quorum = size / 2 + 1;
     List<String> nodes =
         switch (word) {
-          case "leader" -> order.subList(0, 1);
+          case "leader", EACH -> order.subList(0, 1);
           case "followers" -> order.subList(1, size);
           case "minority" -> order.subList(0, minority);
           case "majority" -> order.subList(minority, size);

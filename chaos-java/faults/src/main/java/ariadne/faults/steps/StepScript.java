@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -29,6 +30,27 @@ public record StepScript(List<FaultScenario> scenarios, boolean repeats) {
     public FaultScenario {
       steps = List.copyOf(steps);
     }
+
+    /**
+     * Repeats a step that names {@code each}, together with the steps that keep its roles, for
+     * every follower and then for the leader.
+     */
+    FaultScenario forEachOf(int nodes) {
+      List<WrittenStep> all = new ArrayList<>();
+      for (int from = 0, to = 1; from < steps.size(); from = to++) {
+        boolean repeats = steps.get(from).namesEach();
+        while (repeats && to < steps.size() && steps.get(to).keepsRoles()) {
+          to++;
+        }
+        for (int turn = 1; turn <= (repeats ? Math.min(nodes, ANY_NODES.size()) : 1); turn++) {
+          String role = turn < Math.min(nodes, ANY_NODES.size()) ? "follower" + turn : "leader";
+          for (WrittenStep step : steps.subList(from, to)) {
+            all.add((turn > 1 ? step.withSameRoles() : step).withEach(role));
+          }
+        }
+      }
+      return new FaultScenario(name, all);
+    }
   }
 
   public StepScript {
@@ -51,6 +73,11 @@ public record StepScript(List<FaultScenario> scenarios, boolean repeats) {
           ? Optional.of(script.scenarios.get(count++ % size))
           : Optional.empty();
     }
+  }
+
+  /** The script as a cluster of this size plays it. */
+  public StepScript forEachOf(int nodes) {
+    return new StepScript(scenarios.stream().map(it -> it.forEachOf(nodes)).toList(), repeats);
   }
 
   public ScenarioSource source() {

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -36,7 +37,9 @@ public record WrittenStep(
   static final String NO_FAULTS = "heal";
   static final String ISOLATE = "isolate";
   static final Map<String, LoadMix> LOADS =
-      Map.of("reads", LoadMix.READS, "writes", LoadMix.WRITES);
+      Map.of("reads", LoadMix.READS, "writes", LoadMix.WRITES, "unanswered", LoadMix.UNANSWERED);
+  private static final String LEAVE = "leave";
+  private static final String JOIN = "join";
 
   public WrittenStep {
     actions = List.copyOf(actions);
@@ -80,6 +83,55 @@ public record WrittenStep(
     return new WrittenStep(line, keepsRoles, all, end, recordedMillis);
   }
 
+  /** The same after a step with the same roles. A member that has left stays out until it joins. */
+  WrittenStep following(WrittenStep previous) {
+    WrittenStep step = this;
+    for (String action : previous.actions) {
+      if (verb(action).equals(LEAVE)
+          && !actions.contains(JOIN + action.substring(LEAVE.length()))) {
+        step = step.plus(action);
+      }
+    }
+    return step;
+  }
+
+  boolean namesEach() {
+    return !equals(withEach("leader"));
+  }
+
+  /** The same with a role in the place of {@code each}. */
+  WrittenStep withEach(String role) {
+    String word = "\\b" + StepRoles.EACH + "\\b";
+    return new WrittenStep(
+        line,
+        keepsRoles,
+        actions.stream().map(it -> it.replaceAll(word, role)).toList(),
+        new StepEnd(
+            end.trigger(),
+            end.turn(),
+            end.lingerMillis(),
+            end.timeoutMillis(),
+            end.role().replaceAll(word, role)),
+        recordedMillis);
+  }
+
+  /** Whether the lab and the store can do what the step needs beside its faults. */
+  boolean isPossibleWith(Set<LabAbility> abilities) {
+    return (end.trigger() != StepEnd.StepTrigger.REPLACE
+            || abilities.contains(LabAbility.SEES_FILES))
+        && (actions.stream().noneMatch(it -> LOADS.get(verb(it)) == LoadMix.UNANSWERED)
+            || abilities.contains(LabAbility.RESENDS));
+  }
+
+  /**
+   * The nodes whose files its end waits for.
+   *
+   * @throws IllegalArgumentException if the cluster lacks that role
+   */
+  List<String> watchedNodes(StepRoles roles, List<String> nodes) {
+    return end.role().isEmpty() ? List.of() : named("replace " + end.role(), roles, nodes);
+  }
+
   /** The step as it was played. A rest has the line 0, and ends the roles of its scenario. */
   WrittenStep recorded(long beganMillis, StepEnd actual) {
     return new WrittenStep(
@@ -107,6 +159,7 @@ public record WrittenStep(
    * @throws IllegalArgumentException if an action can't be read, whichever node leads
    */
   List<Fault> exampleFaults(List<String> nodes) {
+    var _ = watchedNodes(StepRoles.of(nodes), nodes);
     return actions.stream()
         .flatMap(it -> with(it::equals).resolve(exampleRoles(it, nodes), nodes).faults().stream())
         .toList();
@@ -138,10 +191,10 @@ public record WrittenStep(
     List<Fault> faults = new ArrayList<>();
     Map<String, LoadMix> loads = new HashMap<>();
     for (String action : actions) {
-      Optional<Fault> fault = fault(action, roles, nodes);
-      fault.ifPresentOrElse(
-          faults::add,
-          () -> named(action, roles, nodes).forEach(it -> loads.put(it, LOADS.get(verb(action)))));
+      fault(action, roles, nodes).ifPresent(faults::add);
+      if (LOADS.containsKey(verb(action))) {
+        named(action, roles, nodes).forEach(it -> loads.put(it, LOADS.get(verb(action))));
+      }
     }
     Optional<Fault> isolation = new FailoverStep(List.of(), false, faults, loads).isolation();
     List<String> isolated =
@@ -168,9 +221,12 @@ public record WrittenStep(
     return action.split(" ")[0];
   }
 
-  /** Empty for a load. */
+  /** Empty for a load, and for {@code join}, which only ends a {@code leave}. */
   private static Optional<Fault> fault(String action, StepRoles roles, List<String> nodes) {
     if (LOADS.containsKey(verb(action))) {
+      return Optional.empty();
+    } else if (verb(action).equals(JOIN)) {
+      var _ = named(action, roles, nodes);
       return Optional.empty();
     } else if (verb(action).equals(ISOLATE)) {
       return Optional.of(isolation(named(action, roles, nodes), nodes));

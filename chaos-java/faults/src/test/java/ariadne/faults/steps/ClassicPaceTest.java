@@ -27,7 +27,7 @@ final class ClassicPaceTest {
 
   private record ClassicTest(ClassicPace pace, StepPlayer player) {
     List<ScenarioResult> results() {
-      return pace.results(player);
+      return ModelCluster.basic(pace.results(player));
     }
 
     FailoverCounts counts(long nowMillis) {
@@ -64,7 +64,7 @@ final class ClassicPaceTest {
       cluster.run(pace.player(), length::endMillis);
 
       assertThat(pace.results())
-          .hasSameSizeAs(ClassicPace.ALL)
+          .hasSameSizeAs(ClassicPace.BASIC)
           .allMatch(it -> it.outcome() == ScenarioOutcome.HAPPENED);
       assertThat(length.endMillis()).isEqualTo(60_000);
       long lastMillis = pace.results().getLast().endMillis();
@@ -169,7 +169,7 @@ final class ClassicPaceTest {
     TestLength length = new TestLength(15_000, true);
     ClassicTest pace = play(new ModelCluster(5, ModelStore.ELECTS), limits(5, ALL), length);
 
-    assertThat(named(pace, ScenarioOutcome.HAPPENED)).hasSameSizeAs(ClassicPace.ALL);
+    assertThat(named(pace, ScenarioOutcome.HAPPENED)).hasSameSizeAs(ClassicPace.BASIC);
     assertThat(length.endMillis()).isBetween(30_000L, 45_000L);
   }
 
@@ -208,7 +208,7 @@ final class ClassicPaceTest {
     ClassicTest pace = play(cluster, limits(5, ALL), length);
 
     assertThat(pace.results())
-        .hasSameSizeAs(ClassicPace.ALL)
+        .hasSameSizeAs(ClassicPace.BASIC)
         .allMatch(it -> it.outcome() == ScenarioOutcome.NO_LEADER);
     assertThat(length.endMillis()).isEqualTo(60_000);
     assertThat(pace.counts(60_000).failovers()).isZero();

@@ -13,6 +13,7 @@ import ariadne.faults.steps.ModelCluster.SeenStep;
 import ariadne.faults.steps.ScenarioResult.ScenarioOutcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +34,7 @@ final class LeaderEvidenceTest {
             nodes, false, NemesisChoice.parse("partition,kill,pause,clock,power,disk:slow"));
     var settings =
         new PaceSettings(
-            1, limits, FaultTiming.STANDARD, Nodes.named(nodes), length, hasFixedPrimary);
+            1, limits, FaultTiming.STANDARD, Nodes.named(nodes), length, hasFixedPrimary, Set.of());
     pace = new ClassicPace(settings, Optional.of(new FailoverMoves(settings, false)));
     player = new StepPlayer(settings, pace, (from, to) -> 0);
     before.accept(player);
@@ -110,7 +111,7 @@ final class LeaderEvidenceTest {
     assertThat(counts().failovers()).isZero();
     assertThat(counts().longestMillis()).isLessThanOrEqualTo(20_000);
     assertThat(missing(ScenarioDemand.ALL)).isEmpty();
-    assertThat(ScenarioResult.untested(pace.results(player)))
+    assertThat(ScenarioResult.untested(ModelCluster.basic(pace.results(player))))
         .containsExactly("all scenarios (no single leader is known)");
   }
 

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 
@@ -58,6 +59,9 @@ final class ModelCluster {
   /** Whether one follower sends more data than the leader, to all nodes. */
   boolean hasLoudFollower;
 
+  /** Whether the nodes replace a file twice a second. */
+  boolean replacesFiles;
+
   Optional<Boolean> gossipsByDatagram = Optional.empty();
 
   /** The latency of a write, by the time of the test. */
@@ -81,7 +85,12 @@ final class ModelCluster {
 
   static PaceSettings settings(long seed, FaultLimits limits, TestLength length) {
     List<String> nodes = Nodes.named(limits.nodes());
-    return new PaceSettings(seed, limits, FaultTiming.STANDARD, nodes, length, false);
+    return new PaceSettings(seed, limits, FaultTiming.STANDARD, nodes, length, false, Set.of());
+  }
+
+  /** The results of the scenarios of elections and replication. */
+  static List<ScenarioResult> basic(List<ScenarioResult> results) {
+    return results.stream().filter(it -> ClassicPace.BASIC.contains(it.name())).toList();
   }
 
   static StepPlayer player(ScenarioSource source, FaultLimits limits, TestLength length) {
@@ -101,6 +110,9 @@ final class ModelCluster {
       List<String> connected = nodes.stream().filter(it -> !step.minority().contains(it)).toList();
       if (gossipsByDatagram.isPresent() && random.nextInt(nodes.size() == 3 ? 7 : 4) == 0) {
         gossip(player, now);
+      }
+      if (replacesFiles && now % 500 == 0 && !player.watchedNodes().isEmpty()) {
+        player.onReplacement(now);
       }
       if (now == reportDueMillis) {
         player.onLeader(leader);

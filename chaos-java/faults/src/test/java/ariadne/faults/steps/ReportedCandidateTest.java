@@ -41,7 +41,7 @@ final class ReportedCandidateTest {
     player.onLeader("n" + limits.nodes());
     player.onCandidate("n" + limits.nodes(), true, 0);
     cluster.run(player, length::endMillis);
-    return pace.results(player);
+    return ModelCluster.basic(pace.results(player));
   }
 
   /** A player of one isolation that ends at a turn, and then one of the candidate. */
@@ -71,7 +71,7 @@ final class ReportedCandidateTest {
   @ValueSource(ints = {3, 5, 9})
   void everyScenarioHappensAtItsFirstAttempt(int nodes) {
     assertThat(playClassic(reporting(nodes), limits(nodes, ALL)))
-        .hasSameSizeAs(ClassicPace.ALL)
+        .hasSameSizeAs(ClassicPace.BASIC)
         .allMatch(it -> it.outcome() == ScenarioOutcome.HAPPENED);
   }
 

@@ -65,7 +65,7 @@ final class StepsTest {
         "step isolate for 1                        | isolate needs a node or a role",
         "step isolate boss for 1                   | boss is no node or role",
         "step isolate all for 1                    | leaves no link",
-        "step restart leader for 1                 | restart can't be part of a step",
+        "step lag leader for 1                     | lag can't be part of a step",
         "step heal until write within 0            | within needs",
         "then isolate leader for 1                 | a step before it",
         "scenario a; scenario b; step heal for 1   | the scenario a has no step",

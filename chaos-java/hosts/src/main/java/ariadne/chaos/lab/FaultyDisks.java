@@ -6,6 +6,7 @@ import ariadne.faults.kinds.DiskTrouble;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** A lab whose disks can fail. Calls block on them, and fail with {@link LabException}. */
 public interface FaultyDisks {
@@ -33,6 +34,11 @@ public interface FaultyDisks {
    * @param countsStart whether the files of its start suffice
    */
   Optional<String> unusedDisk(String node, boolean countsStart);
+
+  /** How often a node has renamed, shortened or deleted a file; empty on an ordinary disk. */
+  default OptionalLong replacedFiles(String node) {
+    return OptionalLong.empty();
+  }
 
   /** The calls of a node that this kind of disk fault has affected so far. */
   AffectedCalls affectedCalls(String node, DiskTrouble trouble);

@@ -129,6 +129,11 @@ public interface Lab extends FaultInjector, AutoCloseable {
     }
   }
 
+  /** From now on an exit of the node's process is one that the lab has asked for. */
+  default void expectExit(String node) {
+    mechanism(FaultKind.LEAVE);
+  }
+
   /**
    * Kills the node, moves its data away and starts it with an empty directory, formatted as a new
    * member with this id.

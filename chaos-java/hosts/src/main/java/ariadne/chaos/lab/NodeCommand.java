@@ -115,7 +115,10 @@ public record NodeCommand(List<String> program, List<String> extraServerArgs)
     lines.put("data", node.data().toString());
     lines.put("secret", secret(node).toString());
     if (!isOnCopies()) {
-      lines.put("log", "keep"); // The checker needs the whole chain.
+      // The checker needs the whole chain. With an archive, a node that lags needs a snapshot.
+      boolean isShort = node.settings().snapshotBlocks() > 0;
+      lines.put("log", isShort ? "archive" : "keep");
+      lines.put("log.limits", isShort ? "small" : "standard");
     }
     lines.put("disk.reserve.bytes", "16777216"); // The minimum: all nodes share one disk.
     if (node.settings().snapshotBlocks() > 0) {

@@ -45,6 +45,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -265,6 +266,11 @@ final class LocalLab
   }
 
   @Override
+  public OptionalLong replacedFiles(String node) {
+    return disks.replacements(node);
+  }
+
+  @Override
   public void requireSound() {
     disks.requireSound();
     network.requireWorking();
@@ -314,6 +320,12 @@ final class LocalLab
   public void terminate(String node) {
     noteDiskUse(node);
     process(node).terminate();
+  }
+
+  @Override
+  public void expectExit(String node) {
+    noteDiskUse(node);
+    process(node).runLog().aboutToStop();
   }
 
   @Override
@@ -557,6 +569,9 @@ final class LocalLab
                     + ofANode()
                     + " and loss of its data; an empty node of that name joins under a new id")
             : new FaultCapability.Unavailable("the lab can't add nodes to this database"));
+    if (!settings.program().canBeReplaced()) {
+      all.put(FaultKind.LEAVE, all.get(FaultKind.MEMBERSHIP));
+    }
     all.putAll(disks.capabilities());
     all.putAll(mechanisms.capabilities());
     return all;

@@ -23,6 +23,7 @@ import ariadne.disk.UnforcedFile;
 import ariadne.faults.kinds.CorruptionKind;
 import ariadne.faults.kinds.DiskTrouble;
 import ariadne.faults.kinds.FaultKind;
+import ariadne.faults.kinds.PowerFault;
 import ariadne.faults.kinds.PowerLoss;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,6 +34,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.apache.commons.io.function.IOConsumer;
@@ -197,9 +199,18 @@ final class NodeDisks implements AutoCloseable {
       cut.happen();
       return;
     }
-    send(control -> control.cutAt(node, file));
+    send(
+        file.equals(PowerFault.REPLACEMENT)
+            ? control -> control.cutAtReplacement(node, true)
+            : control -> control.cutAt(node, file));
     awaited.put(node, cut);
     Thread.ofPlatform().daemon().name("power of " + node).start(cut::await);
+  }
+
+  OptionalLong replacements(String node) {
+    return process == null
+        ? OptionalLong.empty()
+        : OptionalLong.of(ask(control -> control.replacements(node)));
   }
 
   /** If its power has failed in a write, the node is dead afterwards. */
@@ -207,6 +218,7 @@ final class NodeDisks implements AutoCloseable {
     PowerCut cut = awaited.get(node);
     if (cut != null) {
       send(control -> control.cutAt(node, NO_FILE));
+      send(control -> control.cutAtReplacement(node, false));
       cut.happenIfDue(0);
       awaited.remove(node, cut);
     }

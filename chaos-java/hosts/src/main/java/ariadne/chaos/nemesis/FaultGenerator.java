@@ -26,7 +26,12 @@ public interface FaultGenerator {
     /** The isolation of a failover step. It waits until its end. */
     ISOLATION,
     /** Another fault of a failover step. It is aimed at one moment, and does not wait. */
-    MOMENTARY
+    MOMENTARY;
+
+    /** A step waits for its own procedures, so these never stop the schedule's clock. */
+    boolean isOfStep() {
+      return this == ISOLATION || this == MOMENTARY;
+    }
   }
 
   /**
@@ -57,8 +62,12 @@ public interface FaultGenerator {
 
   record FaultSkipped(DueFault fault) implements TestObservation {}
 
-  /** The runner has started or skipped all proposed faults except these. */
-  record FaultsHandled(List<DueFault> waiting) implements TestObservation {}
+  /**
+   * The runner has started or skipped all proposed faults except these.
+   *
+   * @param isBusy whether the procedure of a step's fault has work to do
+   */
+  record FaultsHandled(List<DueFault> waiting, boolean isBusy) implements TestObservation {}
 
   /** When {@link #next} may have something new; {@link #NEVER} if it never will. */
   long dueNanos(long nowNanos);

@@ -28,7 +28,8 @@ public final class FaultProbe {
       // The lab counts the traffic or the calls that these affect.
       case DELAY, LOSS, LATE, DISK, CLIENT_RESET, CLIENT_HALF, CLIENT_SLOW -> List.of();
       // The mechanisms of these report their own failure.
-      case CLOCK, MEMBERSHIP, CORRUPTION, PROGRAM, RESTART, MAINTAIN, LEAD, UPGRADE -> List.of();
+      case CLOCK, MEMBERSHIP, CORRUPTION, PROGRAM -> List.of();
+      case RESTART, MAINTAIN, LEAD, UPGRADE, LEAVE, TRANSFER -> List.of();
     };
   }
 

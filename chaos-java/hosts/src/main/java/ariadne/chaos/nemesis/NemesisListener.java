@@ -49,6 +49,11 @@ public interface NemesisListener {
     return false;
   }
 
+  /** Whether the fault's procedure has work to do before the fault ends. */
+  default boolean isWorking(NemesisEvent start) {
+    return false;
+  }
+
   /** Whether the fault may start, although it may prolong the test. */
   default boolean hasTimeFor(Fault fault) {
     return true;

@@ -257,7 +257,7 @@ final class FaultTimelinessTest {
     limits = new FaultLimits(3, sparesMajority, NemesisChoice.parse(faults));
     TestLength length = new TestLength(millis, false);
     PaceSettings settings =
-        new PaceSettings(1, limits, FaultTiming.STANDARD, lab.nodes(), length, false);
+        new PaceSettings(1, limits, FaultTiming.STANDARD, lab.nodes(), length, false, Set.of());
     return new FailoverWatch(
         new StepPlayer(settings, source.apply(settings), (from, to) -> 0),
         length,

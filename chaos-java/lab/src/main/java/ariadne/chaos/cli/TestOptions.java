@@ -148,8 +148,9 @@ public final class TestOptions {
           "The faults to inject: any of ${COMPLETION-CANDIDATES}, or none. KIND:SHAPE+SHAPE selects"
               + " variants of a fault, and KIND:ROLE aims it at a role; program:NAME+NAME selects"
               + " programs in the faults directory"
-              + " of --target. Default: partition, kill, pause, clock, power and late, with slow"
-              + " links and fsyncs, as far as the contract and the machine allow; at the standard"
+              + " of --target. Default: partition, kill, pause, clock, power, late, restart, leave"
+              + " and transfer, with slow"
+              + " links and fsyncs, as far as the target and the machine allow; at the standard"
               + " pace, ${DEFAULT-VALUE}, without clock for --start and --target.")
   private List<String> nemeses;
 
@@ -608,7 +609,8 @@ public final class TestOptions {
     if (paced != FaultPace.CLASSIC) {
       return paced;
     }
-    List<String> faults = choosesFaults ? FailoverDefaults.faults(tested, isRemote) : nemeses;
+    List<String> faults =
+        choosesFaults ? FailoverDefaults.classicFaults(tested, isRemote) : nemeses;
     boolean isPlayable =
         schedule == null
             && !tested.folder().roles().areNamed()

@@ -46,7 +46,9 @@ record StoreJournal(List<JournalEntry> entries) {
         earliest = Math.max(earliest, write.nanos - op.timeNanos());
       }
     }
-    assertThat(writes).as("acknowledged writes").isNotEmpty();
+    if (history.stream().anyMatch(op -> op.f().equals("write") && op.type() == OpType.OK)) {
+      assertThat(writes).as("acknowledged writes").isNotEmpty();
+    }
     assertThat(earliest).as("the offset between the clocks").isLessThanOrEqualTo(latest);
     return parse(lines, latest);
   }

@@ -288,7 +288,10 @@ final class StoreOracle {
     }
   }
 
-  /** Only the classic pace plays scenarios. A pass has begun one, and invents no restart. */
+  /**
+   * Only the classic pace plays scenarios. A pass has begun one, unless its search for the leader
+   * took the time, and invents no restart.
+   */
   private void checkScenarios() {
     List<EdnMap> attempts =
         results.has("scenarios")
@@ -298,8 +301,8 @@ final class StoreOracle {
             : List.of();
     if (!store.has(StoreTrait.FAULTS, "classic")) {
       assertThat(attempts).as("unasked scenarios").isEmpty();
-    } else if (exitCode == 0) {
-      assertThat(attempts).as("no scenario").isNotEmpty();
+    } else if (exitCode == 0 && attempts.isEmpty()) {
+      assertThat(results.nested("failovers").number("isolations")).as("no scenario").isPositive();
     }
     if (store.has(StoreTrait.TOPOLOGY, "fixed|leaderless|sharded")) {
       assertThat(attempts)

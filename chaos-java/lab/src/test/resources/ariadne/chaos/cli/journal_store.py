@@ -57,6 +57,8 @@ Version = collections.namedtuple("Version", "seconds value mark")
 
 
 def note(event, subject="-", nanos=0):
+    if len(str(subject)) > 4000 and subject.isdigit():  # A large value begins with its number.
+        subject = int(subject[1:12])
     os.write(JOURNAL, f"{time.monotonic_ns()} {NODE} {event} {subject} {nanos}\n".encode())
     if event == "answers" and subject != "-":
         print(f"wrote {subject}\n", end="")  # Without a date or a flush.
