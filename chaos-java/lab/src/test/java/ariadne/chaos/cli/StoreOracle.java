@@ -397,13 +397,18 @@ final class StoreOracle {
           .as("invented final read")
           .doesNotContain("final read");
     } else if (journal.all("crashes").stream()
-            .anyMatch(it -> 0 < it.nanos() && unstalledNanosAfter(it.nanos()) > 3 * SECOND / 2)
+            .anyMatch(it -> 0 < it.nanos() && unstalledNanosAfter(it.nanos()) > noticeNanos())
         && store.bug() != StoreBug.FAILS_TO_START
         && !store.bug().isOfMonitor()) {
       assertThat(isAnnounced && store.has(StoreTrait.FAIL_FAST, "no"))
           .as("overlooked crash")
           .isTrue();
     }
+  }
+
+  /** A worker's crash also has to pass two polls of the processes, and one of the journal. */
+  private long noticeNanos() {
+    return 3 * SECOND / 2 + (store.bug() == StoreBug.SUPERVISED_PANIC ? 7 * SECOND / 10 : 0);
   }
 
   /** The time in which the lab could run, from this moment until the end of the workload. */
