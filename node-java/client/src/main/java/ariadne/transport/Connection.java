@@ -86,6 +86,11 @@ public interface Connection {
    */
   long lastWriteProgressNanos();
 
+  /** Whether the network took only a part of the queue when it last took any. */
+  default boolean isBacklogged() {
+    return queuedBytes() > 0;
+  }
+
   /** An object of the owner. */
   Object attachment();
 

@@ -369,7 +369,8 @@ public final class PeerConnections implements ConnectionHandler {
 
   private void checkAlive(PeerLink link, Connection connection, boolean wasPaused) {
     long lastSignNanos = connection.lastReadNanos();
-    if (connection.queuedBytes() > 0 && connection.lastWriteProgressNanos() - lastSignNanos > 0) {
+    // A frame that this turn has only queued says nothing about the other end.
+    if (connection.isBacklogged() && connection.lastWriteProgressNanos() - lastSignNanos > 0) {
       lastSignNanos = connection.lastWriteProgressNanos();
     }
     if (!wasPaused && nowNanos - lastSignNanos > settings.stallMillis() * 1_000_000) {

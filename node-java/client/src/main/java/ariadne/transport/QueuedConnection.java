@@ -24,6 +24,7 @@ public abstract class QueuedConnection implements Connection {
   private boolean closedOverLimit;
   private boolean hasFailedTls;
   private boolean dirty;
+  private boolean isBacklogged;
   private String closeWhenSent;
   private long lastReadNanos;
   private long lastWriteProgressNanos;
@@ -141,6 +142,7 @@ public abstract class QueuedConnection implements Connection {
   protected final void onTaken(long bytes) {
     lastWriteProgressNanos = pending.nanos();
     frames.remove(bytes);
+    isBacklogged = frames.bytes() > 0;
     countBytes();
   }
 
@@ -312,6 +314,11 @@ public abstract class QueuedConnection implements Connection {
   @Override
   public final long lastWriteProgressNanos() {
     return lastWriteProgressNanos;
+  }
+
+  @Override
+  public final boolean isBacklogged() {
+    return isBacklogged;
   }
 
   @Override

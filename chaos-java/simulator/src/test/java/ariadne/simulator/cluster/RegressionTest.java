@@ -31,6 +31,7 @@ class RegressionTest {
         "contradicted-before-a-connection",
         "damaged-copy-of-a-segments-tail",
         "damaged-segment-above-the-logs-start",
+        "dead-link-of-a-busy-leader",
         "later-part-from-a-node-behind",
         "lost-block-in-a-snapshot-only",
         "refusal-for-an-earlier-incarnation"
