@@ -119,7 +119,8 @@
                    []
                    (links directory)
                    facts
-                   (phases test ops))
+                   (phases test ops)
+                   [])
       (timeline/build directory (record (page-faults/timeline-records history))
                       facts observed results
                       (some-> (brief/failure-lead history results) .namedFaults)))

@@ -83,10 +83,9 @@
 
 (deftest the-default-plays-all-scenarios-and-then-failovers
   (let [{:keys [ops end failovers] :as result} (played {:open-ended? true})
-        [scenarios later] (split-with #(not= (:name (last (:scenarios result))) (:scenario %))
-                                      (filter :step ops))
+        [scenarios later] (split-with #(not= "blackout" (:scenario %)) (filter :step ops))
         asleep (filter #(= "sleep" (:scenario %)) scenarios)]
-    (is (= (repeat 11 :happened) (vals (outcomes result))))
+    (is (= {:happened 11, :omitted 3, :impossible 3} (frequencies (vals (outcomes result)))))
     (is (= {:valid? true} (:verdict result)))
     (is (= [:drift-clock :pause :start-partition :resume :reset-clock] (map :f asleep)))
     (testing "the leader sleeps, and it wakes after the election"
