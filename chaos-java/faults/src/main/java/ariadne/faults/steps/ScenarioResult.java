@@ -28,7 +28,7 @@ public record ScenarioResult(
     NO_LEADER("no single leader is known"),
     /** The test does not allow its faults. */
     OMITTED("need other faults"),
-    /** It needs a {@link LabAbility} that the test lacks. */
+    /** The scenario needs a {@link LabAbility} that the test lacks. */
     IMPOSSIBLE("not possible with this lab and store");
 
     private final String phrase;
