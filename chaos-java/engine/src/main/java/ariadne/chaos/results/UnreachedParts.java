@@ -124,7 +124,7 @@ record UnreachedParts(JudgedTest test, Set<FaultKind> injected, ClientTotals cli
   }
 
   private Optional<String> transactions() {
-    return Optional.of("--workload append")
+    return Optional.of((plan().isOwnDatabase() ? "--target ariadne " : "") + "--workload append")
         .filter(_ -> !List.of("append", "wr", "bank").contains(test.workload().name()));
   }
 
