@@ -107,7 +107,8 @@ final class HistoryScrubber {
 
   /** See {@link ariadne.wire.ClientRequest.Scrub}. */
   void request(long sinceMillis) {
-    long since = Math.min(sinceMillis, archive.nowMillis());
+    // A check in this very millisecond may have preceded the request.
+    long since = Math.min(sinceMillis, archive.nowMillis() + 1);
     if (since > logPassMillis && requestedMillis <= logCheckedMillis) {
       logPass.clear(); // This pass began too early, and no earlier request waits for it.
     }

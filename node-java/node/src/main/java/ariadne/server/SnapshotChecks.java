@@ -11,17 +11,23 @@ import java.util.Map;
 final class SnapshotChecks {
   private final Snapshots snapshots;
   private final Map<Snapshot, Long> checkedMillis = new HashMap<>();
+  private long updatedMillis;
 
   SnapshotChecks(Snapshots snapshots, long nowMillis) {
     this.snapshots = snapshots;
+    this.updatedMillis = nowMillis;
     update(nowMillis);
   }
 
-  /** A snapshot that appears counts as checked, because it is read before it gets its name. */
+  /**
+   * A snapshot is read before it gets its name. One that appears therefore counts as checked at the
+   * previous update, when it was still absent. A later time could hide it from a requested scrub.
+   */
   void update(long nowMillis) {
     List<Snapshot> intact = snapshots.intact();
     checkedMillis.keySet().retainAll(intact);
-    intact.forEach(snapshot -> checkedMillis.putIfAbsent(snapshot, nowMillis));
+    intact.forEach(snapshot -> checkedMillis.putIfAbsent(snapshot, updatedMillis));
+    updatedMillis = nowMillis;
   }
 
   void onChecked(Snapshot snapshot, long millis) {

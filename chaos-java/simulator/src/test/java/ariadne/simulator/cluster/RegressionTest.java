@@ -34,7 +34,8 @@ class RegressionTest {
         "dead-link-of-a-busy-leader",
         "later-part-from-a-node-behind",
         "lost-block-in-a-snapshot-only",
-        "refusal-for-an-earlier-incarnation"
+        "refusal-for-an-earlier-incarnation",
+        "scrub-before-the-first-tick"
       })
   void nodesPass(String name) throws IOException {
     assertPasses(name);
