@@ -5,6 +5,7 @@ import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.command.BadInput;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -46,6 +47,17 @@ public final class JavaDatabase implements Database {
     this.node = node;
     this.address = address;
     this.answerMillis = answerMillis;
+  }
+
+  /** Whether the class path of the store has a class of this name. It loads no class. */
+  public static boolean hasClass(String name) {
+    try {
+      return !name.contains("/")
+          && StoreClassLoader.ofEnvironment().getResource(name.replace('.', '/') + ".class")
+              != null;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /**

@@ -414,9 +414,11 @@ public final class TargetOptions {
         : folder.path() == null ? Secrets.reveal("start", start) : required("start");
   }
 
-  /** Whether a target is the name of a class, as {@code com.example.MyStore}. */
+  /** Whether a target is the name of a class, as {@code com.example.MyStore} or {@code MyStore}. */
   private static boolean isClass(Path target) {
-    return target.toString().matches("([a-z]\\w*\\.)+[A-Z][\\w.$]*") && !Files.exists(target);
+    String name = target.toString();
+    return !Files.isDirectory(target)
+        && (name.matches("([a-z]\\w*\\.)+[A-Z][\\w.$]*") || JavaDatabase.hasClass(name));
   }
 
   private String client() {

@@ -28,11 +28,15 @@ public final class ChaosLab {
   private String options = "";
   private List<String> testCommand = List.of("test");
 
-  private ChaosLab() {}
+  private final Class<?> tested;
+
+  private ChaosLab(Class<?> tested) {
+    this.tested = tested;
+  }
 
   /** Tests a store in Java. */
   public static ChaosLab of(Class<? extends TestedStore> store) {
-    return new ChaosLab().set("--target", store.getName());
+    return new ChaosLab(store).set("--target", store.getName());
   }
 
   /**
@@ -96,11 +100,11 @@ public final class ChaosLab {
   }
 
   /**
-   * Adds options of the command, as a shell reads them. They take precedence over the other
-   * methods. Can be repeated.
+   * Adds options of the command, as a shell reads them, on any number of lines. They take
+   * precedence over the other methods. Can be repeated.
    */
   public ChaosLab options(String more) {
-    options += " " + more;
+    options += "\n" + more;
     return this;
   }
 
@@ -116,7 +120,7 @@ public final class ChaosLab {
    * @throws RuntimeException if the lab fails, for example because the store does not start
    */
   public ChaosResult run() {
-    LabVerdict verdict = LabProcess.run(store, testArguments());
+    LabVerdict verdict = LabProcess.run(tested, store, testArguments());
     return new ChaosResult(verdict.seed(), verdict);
   }
 
@@ -129,7 +133,7 @@ public final class ChaosLab {
   public CrashResult crashTest() {
     Map<String, Object> chosen = new LinkedHashMap<>(settings);
     chosen.keySet().retainAll(OF_CRASH_TESTS);
-    return new CrashResult(LabProcess.run(store, arguments(List.of("crash-test"), chosen)));
+    return new CrashResult(LabProcess.run(tested, store, arguments(List.of("crash-test"), chosen)));
   }
 
   List<String> testArguments() {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
 
 /** Runs a command of the lab in a JVM of its own, and copies its output to this JVM's. */
 final class LabProcess {
@@ -26,13 +27,18 @@ final class LabProcess {
   /** A process that the lab has left behind may hold its output open. */
   private static final long DRAIN_MILLIS = 5_000;
 
+  /** A quoted text, or else a comment or a line break, either of which would end the command. */
+  private static final Pattern LINE_END =
+      Pattern.compile("(?s)('[^']*+'|\"(?:\\\\.|[^\"\\\\])*+\"|\\\\.)|(?<=\\s)#[^\n]*|\n");
+
   private LabProcess() {}
 
   /** Lets a shell split and expand the options that a user wrote. */
   static List<String> split(String options) {
+    String line = LINE_END.matcher(options).replaceAll(it -> it.group(1) == null ? " " : "$1");
     try {
       Process shell =
-          new ProcessBuilder("/bin/sh", "-c", "printf '%s\\0' - " + options)
+          new ProcessBuilder("/bin/sh", "-c", "printf '%s\\0' - " + line)
               .redirectErrorStream(true)
               .redirectInput(new File("/dev/null"))
               .start();
@@ -54,9 +60,10 @@ final class LabProcess {
    * @throws IllegalArgumentException if the lab rejects the options, or the store does not start
    * @throws IllegalStateException if the lab fails
    */
-  static LabVerdict run(Path store, List<String> arguments) {
+  static LabVerdict run(Class<?> tested, Path store, List<String> arguments) {
     try {
-      List<String> command = new ArrayList<>(List.of("/bin/sh", LabScript.write(store).toString()));
+      List<String> command =
+          new ArrayList<>(List.of("/bin/sh", LabScript.write(tested, store).toString()));
       command.addAll(arguments);
       Path file = Files.createTempFile(store, "test", ".verdict");
       try {

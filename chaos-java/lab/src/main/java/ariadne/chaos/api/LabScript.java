@@ -9,7 +9,7 @@ import ariadne.command.ChildJvm;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URISyntaxException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -40,12 +40,12 @@ final class LabScript {
   private LabScript() {}
 
   /** Returns the script. Tests that run at the same time may share the directory. */
-  static Path write(Path directory) throws IOException {
+  static Path write(Class<?> tested, Path directory) throws IOException {
     Files.createDirectories(directory);
     String text =
         TEXT.formatted(
             TestedStore.CLASS_PATH_VARIABLE,
-            quote(ownClassPath()),
+            quote(ownClassPath(tested)),
             quote(Path.of(System.getProperty("java.home"), "bin", "java").toString()),
             ChildJvm.collectorOption(),
             quote(labClassPath(directory)));
@@ -53,9 +53,16 @@ final class LabScript {
   }
 
   /** Nodes run in other directories. */
-  private static String ownClassPath() {
-    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+  private static String ownClassPath(Class<?> tested) {
+    // With a module-info.java, the tests are patched into the module, and no property names them.
+    return Stream.of(
+            location(tested).toString(),
+            System.getProperty("jdk.module.path", ""),
+            System.getProperty("java.class.path", ""))
+        .flatMap(path -> Stream.of(path.split(File.pathSeparator)))
+        .filter(entry -> !entry.isEmpty())
         .map(entry -> Path.of(entry).toAbsolutePath().toString())
+        .distinct()
         .collect(Collectors.joining(File.pathSeparator));
   }
 
@@ -69,16 +76,16 @@ final class LabScript {
         return replace(directory.resolve(JAR), packed.readAllBytes()).toAbsolutePath().toString();
       }
     }
-    try {
-      Path jar =
-          Path.of(LabScript.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-      Path libraries = jar.resolveSibling("lib");
-      return Files.isRegularFile(jar) && Files.isDirectory(libraries)
-          ? jar + File.pathSeparator + libraries.resolve("*")
-          : ownClassPath();
-    } catch (URISyntaxException e) {
-      throw new IOException(e);
-    }
+    Path jar = location(LabScript.class);
+    Path libraries = jar.resolveSibling("lib");
+    return Files.isRegularFile(jar) && Files.isDirectory(libraries)
+        ? jar + File.pathSeparator + libraries.resolve("*")
+        : ownClassPath(LabScript.class);
+  }
+
+  /** The jar or the directory from which a class was loaded. */
+  private static Path location(Class<?> type) {
+    return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString()));
   }
 
   /** A lab that is running keeps the file that it has opened. */

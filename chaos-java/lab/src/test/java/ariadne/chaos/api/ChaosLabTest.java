@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.chaos.cli.TestOptions;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.tested.TestedStore;
+import ariadne.chaos.tested.TestedStore.StoreClient;
 import ariadne.faults.schedule.FaultPace;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,22 @@ public final class ChaosLabTest {
     assertThat(spec(lab.options("--rate $((2 * 50))").options("--workload 'set'").seed(7)))
         .extracting(TestSpec::rate, TestSpec::workload, TestSpec::seed)
         .containsExactly(100.0, "set", 7L);
+  }
+
+  @Test
+  void optionsMayBeATextBlock() {
+    lab.options(
+            """
+            --rate 70 # The store's limit.
+            --env 'A=1
+            # 2'
+            --nodes \\
+              3 # The end.\
+            """)
+        .options("--seed 7");
+
+    assertThat(lab.testArguments())
+        .endsWith("--rate", "70", "--env", "A=1\n# 2", "--nodes", "3", "--seed", "7");
   }
 
   @Test
