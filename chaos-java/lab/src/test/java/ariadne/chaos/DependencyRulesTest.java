@@ -83,8 +83,7 @@ final class DependencyRulesTest {
           entry("logs", uses("report", IO)),
           entry("incident", uses("evidence logs page report service verdict", CHECKER, FAULTS)),
           entry("terminal", uses("evidence report", "org.jline.terminal..")),
-          entry("shrink", uses("evidence plan report results verdict", FAULTS)),
-          entry("replay", uses("evidence plan report results verdict", FAULTS, IO)),
+          entry("replay", uses("evidence plan report results shell verdict", FAULTS, IO, "ariadne.text")),
           entry("lab", uses("evidence logs", FAULTS, DISK)),
           entry("process", uses("evidence lab logs", LOG, IO, "org.jline.utils..")),
           entry("network", uses("lab process", FAULTS, LOG, IO)),
@@ -164,7 +163,7 @@ final class DependencyRulesTest {
           entry(
               "hunt",
               uses(
-                  "analysis evidence lab plan process replay report results shrink terminal"
+                  "analysis evidence lab plan process replay report results terminal"
                       + " verdict workload",
                   CHECKER,
                   FAULTS,
@@ -173,7 +172,7 @@ final class DependencyRulesTest {
               "cli",
               uses(
                   "analysis clients cluster crash evidence hunt lab local maelstrom"
-                      + " network page plan process replay report results runner shrink ssh"
+                      + " network page plan process replay report results runner ssh"
                       + " targets terminal verdict workload",
                   CHECKER,
                   FAULTS,

@@ -40,7 +40,7 @@ public record StopGoal(List<String> alternatives) {
   public boolean isMetBy(TestFinding finding, Evidence evidence) {
     return alternatives.stream()
         .anyMatch(it ->
-            it.equals(FindingGroup.of(finding, evidence))
+            FindingGroup.areSame(it, FindingGroup.of(finding, evidence))
                 || FindingTags.of(finding).containsAll(List.of(it.split(" "))));
   }
 

@@ -55,6 +55,7 @@ record ResultsMap(JudgedTest judged, TestSummary summary) {
             .with("obstacles", toEdn(obstacles.stream().map(Obstacle::kind).toList()))
             .with("exercised", exercise(judged.test().exercise()))
             .with("coverage", toEdn(recorded.coverage()))
+            .with("reached", toEdn(result.coverage().reached()))
             .with("crashes", crashes)
             .with("oddities", judged.analysis().anomalies())
             .with("longest-silence-nanos", judged.test().outageNanos())

@@ -216,16 +216,13 @@ public record RunResult(
    */
   public record TestCoverage(
       Map<String, Integer> faults,
-      List<IneffectiveFault> ineffective,
+      TestReach reached,
       int missedEvents,
       long okOperations,
       double availableShare,
       String sentence) {
-    static final TestCoverage NONE = new TestCoverage(Map.of(), List.of(), 0, 0, 0, "");
+    static final TestCoverage NONE = new TestCoverage(Map.of(), TestReach.NONE, 0, 0, 0, "");
   }
-
-  /** A fault that was injected, but had no effect. */
-  public record IneffectiveFault(String kind, String words) {}
 
   /**
    * Reads the directory of a test or a crash test, of this release or an earlier one.
@@ -261,23 +258,22 @@ public record RunResult(
 
   private static TestCoverage coverage(EdnMap results) {
     Map<String, Integer> faults = new TreeMap<>();
-    List<IneffectiveFault> ineffective = new ArrayList<>();
     List<EdnMap> quorums = results.nested("replicas").maps("quorums");
     for (EdnMap fault : results.maps("nemesis")) {
       if (!quorums.isEmpty()
           && fault.number("start-nanos") >= quorums.getFirst().number("start-nanos")) {
         continue; // No client works during the check of the quorums.
       }
-      if (fault.has("not-real")) {
-        ineffective.add(new IneffectiveFault(fault.text("kind"), fault.text("words")));
-      } else {
+      if (!fault.has("not-real")) {
         faults.merge(fault.text("kind"), 1, Integer::sum);
       }
     }
     EdnMap exercised = results.nested("exercised");
+    EdnMap reached = results.nested("reached");
     return new TestCoverage(
         faults,
-        List.copyOf(ineffective),
+        new TestReach(
+            reached.number("passes"), reached.number("failovers"), reached.number("writes")),
         results.texts("missed-events").size(),
         results.nested("stats").number("ok-count"),
         exercised.decimal(exercised.has("available-share") ? "available-share" : "served-share"),

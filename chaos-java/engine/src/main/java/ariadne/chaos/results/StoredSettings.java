@@ -58,6 +58,11 @@ public record StoredSettings(
         test.isTrue("spare-majority"));
   }
 
+  /** Whether the test had nothing but failovers. */
+  public boolean isFailoverTest() {
+    return pace().equals(FaultPace.FAILOVER.label());
+  }
+
   /** The value of {@code --pace}; empty if the test stored no options. */
   String pace() {
     return options.replaceFirst("(?s)(?:.*?--pace (\\w+))?.*", "$1");

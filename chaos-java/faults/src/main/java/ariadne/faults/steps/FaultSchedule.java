@@ -40,6 +40,9 @@ public record FaultSchedule(
   /** The line that marks steps as the recording of a test. Up to 0.9.0, tests did not write it. */
   public static final String RECORDING_LINE = StepParser.RECORDING + "\n";
 
+  /** Long enough for the clients to write something. */
+  private static final long REST_MILLIS = 2_000;
+
   public FaultSchedule {
     faults = List.copyOf(faults);
     remarks = List.copyOf(remarks);
@@ -168,6 +171,19 @@ public record FaultSchedule(
     return replaced.equals(faults) ? Optional.empty() : Optional.of(new FaultSchedule(replaced));
   }
 
+  /** The same with at most two seconds before its first timed fault, and between two of them. */
+  public FaultSchedule compact() {
+    List<ScheduledFault> moved = new ArrayList<>();
+    long shiftMillis = 0;
+    long endMillis = 0;
+    for (ScheduledFault fault : faults) {
+      shiftMillis += Math.max(0, fault.startMillis() - shiftMillis - REST_MILLIS - endMillis);
+      moved.add(fault.earlierBy(shiftMillis));
+      endMillis = Math.max(endMillis, fault.endMillis() - shiftMillis);
+    }
+    return new FaultSchedule(moved, steps, leftOut, remarks);
+  }
+
   /** When the last fault ends; 0 if there is none. */
   public long endMillis() {
     return faults.stream().mapToLong(ScheduledFault::endMillis).max().orElse(0);
@@ -183,6 +199,11 @@ public record FaultSchedule(
     StringBuilder text = new StringBuilder(FIRST_LINE).append('\n');
     faults.forEach(fault -> text.append(fault.line(nodes, leaders)));
     return text + steps.text();
+  }
+
+  /** The lines of a schedule file for these nodes, without the first line. */
+  public String lines(List<String> nodes) {
+    return text(nodes, List.of()).substring(FIRST_LINE.length() + 1);
   }
 
   /**

@@ -29,6 +29,8 @@ public final class ScheduleReducer {
   /** A step of at most this length only prepares or times its fault. */
   private static final long BRIEF_MILLIS = 200;
 
+  private static final int MAX_MOVES = 3;
+
   /** Long enough for every line to begin. */
   private static final long ANY_MILLIS = 86_400_000;
 
@@ -62,6 +64,16 @@ public final class ScheduleReducer {
             .filter(line -> !ScheduleParser.words(line).isEmpty())
             .map(line -> new ScheduleLine(line.strip(), StepParser.stepOf(line)))
             .toList();
+    tried.add(text(best));
+  }
+
+  /** As {@link #reduce}, but tries only the removals that save much time. */
+  public static String shorten(String lines, ScheduleTrial trial) throws InterruptedException {
+    ScheduleReducer search = new ScheduleReducer(lines, trial);
+    if (!search.keepOneMove()) {
+      search.removeLines();
+    }
+    return text(search.best);
   }
 
   /**
@@ -71,13 +83,47 @@ public final class ScheduleReducer {
    */
   public static String reduce(String lines, ScheduleTrial trial) throws InterruptedException {
     ScheduleReducer search = new ScheduleReducer(lines, trial);
-    search.tried.add(text(search.best));
+    search.keepOneMove();
     search.removeLines();
     for (Set<FaultKind> kinds : GROUPS) {
       search.attempt(search.withoutActions(i -> true, it -> isOf(it, kinds)));
     }
     search.removeSingles();
     return text(search.best);
+  }
+
+  /**
+   * Tries each of the last moves alone. A move is a step with those that keep its roles, or that
+   * continue an election which it has interrupted. Returns whether the rest is a single move.
+   */
+  private boolean keepOneMove() throws InterruptedException {
+    List<Optional<WrittenStep>> steps =
+        best.stream().filter(ScheduleLine::isFault).map(ScheduleLine::step).toList();
+    int tries = 0;
+    for (int from = steps.size() - 1, to = steps.size(); from >= 0 && tries < MAX_MOVES; from--) {
+      boolean continues =
+          steps.get(from).map(WrittenStep::keepsRoles).orElse(true)
+              || (from > 0 && steps.get(from - 1).filter(ScheduleReducer::interrupts).isPresent());
+      if (!continues) {
+        int first = from;
+        int end = to;
+        boolean hasFaults =
+            steps.subList(from, to).stream()
+                .flatMap(Optional::stream)
+                .anyMatch(it -> !it.actions().isEmpty());
+        if (to - from == steps.size()
+            || (hasFaults && attempt(withoutLines(i -> i < first || i >= end)))) {
+          return true;
+        }
+        tries += hasFaults ? 1 : 0;
+        to = from;
+      }
+    }
+    return false;
+  }
+
+  private static boolean interrupts(WrittenStep step) {
+    return step.end().trigger() == StepTrigger.TURN;
   }
 
   /** The cause of a failure usually lies near the end of its steps, and what led to it before. */

@@ -49,7 +49,8 @@ public record StepExcerpt(StepScript script, long millis) {
               0,
               step.keepsRoles() && !steps.isEmpty(),
               step.actions(),
-              new StepEnd(end.trigger(), end.turn(), lingerMillis, end.timeoutMillis())));
+              new StepEnd(
+                  end.trigger(), end.turn(), lingerMillis, end.timeoutMillis(), end.role())));
     }
     long endMillis =
         last + 1 < all.size()

@@ -3,6 +3,7 @@ package ariadne.chaos.cli;
 import static ariadne.command.BadInput.require;
 
 import ariadne.chaos.hunt.Hunt;
+import ariadne.chaos.hunt.HuntCause;
 import ariadne.chaos.hunt.HuntLab;
 import ariadne.chaos.hunt.HuntLab.ClusterRole;
 import ariadne.chaos.hunt.HuntLab.HuntedCluster;
@@ -19,11 +20,15 @@ import ariadne.chaos.plan.TargetFolder;
 import ariadne.chaos.plan.TestDemands;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.process.InterruptHandler;
+import ariadne.chaos.replay.MinimalFaults;
+import ariadne.chaos.replay.RegressionFile;
+import ariadne.chaos.replay.RegressionFormat;
+import ariadne.chaos.replay.RegressionShrinker;
+import ariadne.chaos.replay.ReplayStarter;
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.UnfinishedRun;
 import ariadne.chaos.secrets.Secrets;
-import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.workload.Workloads;
 import ariadne.command.BadInput;
@@ -38,6 +43,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -46,6 +52,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -192,9 +199,11 @@ public final class HuntCommand implements LabCommand {
     String database = asked.isOwnDatabase() ? "ariadne" : asked.program().name();
     Path folder = store.resolve("hunt-" + database);
     if (recheck) {
-      RoundReplayer lab =
-          new RoundReplayer(
-              stored -> replayOptions(asked.target().folder(), stored), TestProcess::run);
+      HuntRecheck.ReplayLab lab =
+          new TodaysLab(
+              new CauseFiles(folder),
+              stored -> replayOptions(asked.target().folder(), stored),
+              ReplayProcess::new);
       return reported(
           report,
           "recheck-" + database,
@@ -273,6 +282,7 @@ public final class HuntCommand implements LabCommand {
             report.abort(HuntSummary.writeUnfinished(hunt.record(), folder, reason, output)))
             .guard(() -> hunt.run(Math.round(hours * 3600)));
     output.clear();
+    new CauseFiles(folder).write(record, output);
     return HuntSummary.write(record, folder, recheckCommand(), output);
   }
 
@@ -478,7 +488,7 @@ public final class HuntCommand implements LabCommand {
   private record TestLab(
       TestSpec plan, Optional<TestSpec> failover, Optional<TestSpec> failoverWithEnv)
       implements HuntLab {
-    private static final ShrunkTest.Effort EFFORT = new ShrunkTest.Effort(10, 2, 5, 3);
+    private static final Duration SHRINKING_TIME = Duration.ofMinutes(15);
 
     @Override
     public Path run(HuntedCluster cluster) throws IOException, InterruptedException {
@@ -507,41 +517,61 @@ public final class HuntCommand implements LabCommand {
     @Override
     public MinimalFaults shrink(Path directory, int finding, Path output, ShrinkingTurns turns)
         throws IOException, InterruptedException {
-      StoredTest test = StoredTest.read(directory);
-
-      Files.createDirectories(output);
+      RegressionFile file = new RegressionSource(StoredTest.read(directory), finding).file();
+      Path saved = Files.createDirectories(output).resolve(RegressionFile.NAME);
       try (PrintStream log =
           new PrintStream(output.resolve("shrink.log").toFile(), StandardCharsets.UTF_8)) {
-        return new ShrunkTest(
-                test, output, smaller -> runInTurn(turns, smaller), new ShrinkLog(log), finding)
-            .shrink(EFFORT);
+        ReplayStarter starter =
+            new ReplayProcess(
+                directory.resolve(ShrinkCommand.TESTS),
+                log,
+                (test, place) -> runInTurn(turns, test, place));
+        MinimalFaults found =
+            new RegressionShrinker(
+                    file, starter, it -> RegressionFormat.write(it, saved), System::nanoTime)
+                .shrink(SHRINKING_TIME, RegressionShrinker.usualTries(file));
+        RegressionFile best = Files.exists(saved) ? RegressionSource.read(saved) : file;
+        Reproducer.write(best, found.sentence(), output).forEach(log::println);
+        return found;
       }
     }
 
-    private static TestProcess.TestResult runInTurn(ShrinkingTurns turns, TestSpec test)
+    private static TestProcess.TestResult runInTurn(
+        ShrinkingTurns turns, TestSpec test, Path directory)
         throws IOException, InterruptedException {
       turns.begin();
       try {
-        return TestProcess.run(test);
+        return ReplayProcess.runIn(test, directory);
       } finally {
         turns.end();
       }
     }
   }
 
-  /** A line for each test that has ended. */
-  private record ShrinkLog(PrintStream out) implements ShrunkTest.TestListener {
+  /**
+   * Rechecks causes on the database of today's command.
+   *
+   * @param today returns the current options, given the stored ones
+   * @param starters returns a starter for a store
+   */
+  record TodaysLab(
+      CauseFiles files,
+      Function<List<String>, TestOptions> today,
+      Function<Path, ReplayStarter> starters)
+      implements HuntRecheck.ReplayLab {
     @Override
-    public void begins(int number, int seconds, String faults) {}
-
-    @Override
-    public void ends(int number, String faults, boolean failed) {
-      out.println(number + "  " + faults + (failed ? " fails" : " passes"));
+    public RegressionFile stored(HuntCause cause) throws IOException {
+      return files.of(cause);
     }
 
     @Override
-    public void found(String line) {
-      out.println(line);
+    public RegressionFile withTodaysOptions(RegressionFile stored) {
+      return CauseFiles.with(stored, today.apply(stored.options().words()));
+    }
+
+    @Override
+    public ReplayStarter starter(Path store) {
+      return starters.apply(store);
     }
   }
 }

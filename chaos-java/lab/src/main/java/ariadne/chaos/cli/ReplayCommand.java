@@ -5,9 +5,13 @@ import static ariadne.command.BadInput.require;
 import ariadne.chaos.plan.StopGoal;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.replay.RegressionFile;
+import ariadne.chaos.replay.RegressionFormat;
+import ariadne.chaos.replay.RegressionShrinker;
 import ariadne.chaos.replay.ReplayOptions;
 import ariadne.chaos.replay.ReplaySeries;
+import ariadne.chaos.replay.ReplaySeries.SeriesLimits;
 import ariadne.chaos.replay.ReplaySummary;
+import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.results.JsonResult;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.StoreDirectory;
@@ -19,9 +23,9 @@ import ariadne.command.ShellQuotes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,6 +43,11 @@ import picocli.CommandLine.Unmatched;
           + " or --target, replace those of the file. See docs/replay.md."
     })
 public final class ReplayCommand implements LabCommand {
+  /** For a shorter loop. It allows about three trials that pass. */
+  private static final Duration SEARCH_TIME = Duration.ofSeconds(75);
+
+  private static final int MAX_PASSES_OF_SHORTER = 2;
+
   @Unmatched private List<String> words = new ArrayList<>();
 
   @Option(
@@ -50,7 +59,9 @@ public final class ReplayCommand implements LabCommand {
   @Option(
       names = "--save",
       paramLabel = "FILE",
-      description = "Write the regression file, if it has been seen to fail.")
+      description =
+          "Measure the failure, and write its regression file if it has been seen to fail. The"
+              + " loop of a stored test is shortened first.")
   private Path save;
 
   @Mixin private StoreOption store = new StoreOption();
@@ -83,12 +94,8 @@ public final class ReplayCommand implements LabCommand {
     RegressionFile file = stored.with(ReplayOptions.of(given));
     TestProcess.endWithCaller();
 
-    System.out.println("replaying " + source + ": " + plan(file));
     long startNanos = System.nanoTime();
-    ReplaySeries series =
-        new ReplaySeries(file, times == null ? OptionalInt.empty() : OptionalInt.of(times));
-    series.run(new ReplayProcess(store.directory), StopGoal.ANY, () -> true);
-
+    ReplaySeries series = run(file, source);
     boolean isSaved = save != null && series.measured().rate().isMeasured();
     String again =
         Launcher.named("./ariadne replay ")
@@ -102,9 +109,9 @@ public final class ReplayCommand implements LabCommand {
     // A rate under other options says nothing about the stored test.
     RegressionFile kept = given.isEmpty() ? series.measured() : stored;
     if (Files.isDirectory(source) && !kept.equals(stored) && kept.rate().isMeasured()) {
-      kept.write(source.resolve(RegressionFile.NAME));
+      RegressionFormat.write(kept, source.resolve(RegressionFile.NAME));
     }
-    series.measured().write(result.directory().resolve(RegressionFile.NAME));
+    RegressionFormat.write(series.measured(), result.directory().resolve(RegressionFile.NAME));
     JsonResult.write(result);
     new StoreDirectory(result.directory().toAbsolutePath()).link();
     if (VerdictFile.isWanted()) {
@@ -113,21 +120,47 @@ public final class ReplayCommand implements LabCommand {
 
     int exitCode = result.validity().exitCode();
     long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
-    String name = source.getFileName().toString();
+    String name = source.toString();
     report.add(new JunitReport.JunitCase(name, exitCode, result.summary(), seconds, result));
     report.show(result);
     new VerdictPrinter(TestOutput.plain(System.out), verbose.isOn).print(result);
     return save != null && !isSaved && exitCode == Main.DONE ? Main.UNKNOWN : exitCode;
   }
 
-  private String plan(RegressionFile file) {
-    String each = " of at most " + file.seconds() + " s";
-    if (times != null) {
-      return times + (times == 1 ? " test" : " tests") + each;
+  /** Before it saves the failure of a stored test, it looks for a shorter loop. */
+  private ReplaySeries run(RegressionFile file, Path source)
+      throws IOException, InterruptedException {
+    ReplayProcess starter = new ReplayProcess(store.directory);
+    boolean measures = save != null || !file.rate().isEnough();
+    SeriesLimits limits =
+        times != null
+            ? SeriesLimits.exactly(times)
+            : measures ? SeriesLimits.MEASUREMENT : SeriesLimits.check(0);
+    ReplaySeries series = new ReplaySeries(file, starter, limits);
+    System.out.println("replaying " + source + ": " + plan(series, measures));
+    if (save != null && times == null && Files.isDirectory(source) && file.schedule().hasSteps()) {
+      RegressionFile shorter =
+          new RegressionShrinker(file, starter, _ -> {}, System::nanoTime).shorten(SEARCH_TIME);
+      if (!shorter.equals(file)) {
+        ReplaySeries trial = new ReplaySeries(shorter, starter, limits);
+        // The shorter loop may have failed only by luck.
+        trial.run(StopGoal.ANY, () -> trial.passes() < MAX_PASSES_OF_SHORTER);
+        if (trial.seen().isEnough()) {
+          return trial;
+        }
+      }
     }
-    return file.rate().isMeasured()
-        ? "a fix must pass " + file.rate().passesNeeded() + " tests" + each
-        : "tests" + each + " measure how often it fails";
+    return series.run(StopGoal.ANY, () -> true);
+  }
+
+  private String plan(ReplaySeries series, boolean measures) {
+    String each = " of " + series.file().seconds() + " s";
+    if (times != null) {
+      return ReportFormatter.counted(times, "test") + each;
+    }
+    return measures
+        ? "tests" + each + " measure how often it fails"
+        : "a fix must pass " + series.passesNeeded() + " tests" + each;
   }
 
   /** Returns the warnings. */
@@ -137,7 +170,7 @@ public final class ReplayCommand implements LabCommand {
     } else if (!file.rate().isMeasured()) {
       return List.of(save + " was not saved, because no replay showed the bug. Try --times 20");
     }
-    file.write(save);
+    RegressionFormat.write(file, save);
     return file.warnings(save);
   }
 }

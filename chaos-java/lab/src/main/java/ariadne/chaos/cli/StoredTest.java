@@ -2,6 +2,7 @@ package ariadne.chaos.cli;
 
 import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.replay.RegressionShrinker;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.StoredSettings;
 import ariadne.chaos.secrets.Secrets;
@@ -76,21 +77,16 @@ record StoredTest(
   }
 
   /**
-   * The inverse of {@link #lines}.
+   * Reads the lines of a schedule file for this test.
    *
    * @throws BadInput if they are malformed
    */
   FaultSchedule parse(String lines) {
     try {
       String text = FaultSchedule.FIRST_LINE + "\n" + lines;
-      return FaultSchedule.parse(text, Math.max(seconds, ShrunkTest.LEAST_MILLIS / 1000) * 1000L);
+      return FaultSchedule.parse(text, Math.max(seconds, RegressionShrinker.MIN_SECONDS) * 1000L);
     } catch (IllegalArgumentException e) {
       throw new BadInput("the minimized schedule can't be read: " + e.getMessage());
     }
-  }
-
-  /** The lines of a schedule file for its nodes, without the first line. */
-  String lines(FaultSchedule faults) {
-    return faults.text(nodes, List.of()).substring(FaultSchedule.FIRST_LINE.length() + 1);
   }
 }

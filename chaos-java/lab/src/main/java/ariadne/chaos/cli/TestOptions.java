@@ -429,19 +429,6 @@ public final class TestOptions {
     return this;
   }
 
-  /** Takes the cluster size, load and pace of a stored round, overriding the user's arguments. */
-  TestOptions loadOf(TestOptions round) {
-    workload = round.workload;
-    nodes = round.nodes;
-    rate = round.rate;
-    concurrency = round.concurrency;
-    pace = round.pace;
-    chosen.addAll(List.of("--workload", "--nodes", "--rate", "--concurrency", "--pace"));
-    return round.isGiven("--start-seconds")
-        ? set("--start-seconds", () -> startSeconds = round.startSeconds)
-        : this;
-  }
-
   public TestOptions store(Path value) {
     return set("--store", () -> store.directory = value);
   }

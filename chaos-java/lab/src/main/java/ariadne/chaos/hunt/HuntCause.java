@@ -1,6 +1,6 @@
 package ariadne.chaos.hunt;
 
-import ariadne.chaos.shrink.MinimalFaults;
+import ariadne.chaos.replay.MinimalFaults;
 import ariadne.chaos.verdict.FindingGroup;
 import ariadne.chaos.verdict.RunFinding;
 import ariadne.chaos.verdict.Standing;
@@ -66,7 +66,7 @@ public record HuntCause(HuntFailure first, ShrunkFailure shrunk, List<HuntFailur
     boolean isMinimal = shrunk != null && shrunk.faults().areNeeded();
     return (isMinimal
             ? FindingGroup.canCause(first.group(), failure.group())
-            : failure.group().equals(first.group()))
+            : FindingGroup.areSame(first.group(), failure.group()))
         && canComeFrom(failure.kinds())
         && (!kinds().isEmpty() || failure.workload().equals(first.workload()));
   }
@@ -92,8 +92,10 @@ public record HuntCause(HuntFailure first, ShrunkFailure shrunk, List<HuntFailur
   }
 
   /** The minimized faults, if a replay has failed with them. */
-  Optional<MinimalFaults> reproducer() {
-    return Optional.ofNullable(shrunk).map(ShrunkFailure::faults).filter(it -> it.with() > 0);
+  public Optional<MinimalFaults> reproducer() {
+    return Optional.ofNullable(shrunk)
+        .map(ShrunkFailure::faults)
+        .filter(it -> it.with().isMeasured());
   }
 
   /** The first failure, and its unsynced file unless the cause is known to need no power cut. */

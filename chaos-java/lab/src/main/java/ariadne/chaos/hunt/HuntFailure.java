@@ -37,7 +37,7 @@ public record HuntFailure(
   static HuntFailure of(EdnMap line, String place) {
     return new HuntFailure(
         line.text("symptom"),
-        FindingGroup.ofStored(line.text("group"), line.text("symptom")),
+        FindingGroup.withoutPaths(FindingGroup.ofStored(line.text("group"), line.text("symptom"))),
         line.text("event").equals(HuntLine.SUSPICION)
             ? Standing.SUSPECTED
             : line.isTrue("allowed?") ? Standing.ALLOWED : Standing.PROVED,

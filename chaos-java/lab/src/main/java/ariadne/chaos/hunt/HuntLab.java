@@ -1,6 +1,6 @@
 package ariadne.chaos.hunt;
 
-import ariadne.chaos.shrink.MinimalFaults;
+import ariadne.chaos.replay.MinimalFaults;
 import ariadne.faults.schedule.FaultPace;
 import java.io.IOException;
 import java.nio.file.Path;

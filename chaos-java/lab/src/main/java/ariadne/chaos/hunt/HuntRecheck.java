@@ -1,26 +1,30 @@
 package ariadne.chaos.hunt;
 
+import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.plan.StopGoal;
+import ariadne.chaos.replay.RegressionFile;
+import ariadne.chaos.replay.ReplaySeries;
+import ariadne.chaos.replay.ReplaySeries.SeriesLimits;
+import ariadne.chaos.replay.ReplayStarter;
+import ariadne.chaos.report.ReportVerdict;
+import ariadne.chaos.report.VerdictKind;
 import ariadne.chaos.results.FindingStatus;
 import ariadne.chaos.results.NoteMerger;
 import ariadne.chaos.results.RunResult;
-import ariadne.chaos.results.RunResult.StoredFinding;
-import ariadne.chaos.results.StoredRounds;
 import ariadne.chaos.results.UnfinishedRun;
-import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.terminal.TestOutput;
-import ariadne.chaos.verdict.FindingGroup;
 import ariadne.chaos.verdict.Standing;
 import ariadne.command.BadInput;
 import ariadne.command.FileTrees;
+import ariadne.command.ShellQuotes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -37,20 +41,14 @@ public final class HuntRecheck {
   private final Set<String> changedOptions = new LinkedHashSet<>();
   private final NoteMerger notes = new NoteMerger("replay");
 
-  /** Repeats failed rounds. */
+  /** Supplies the regression files of causes. Its methods may throw {@link BadInput}. */
   public interface ReplayLab {
-    /**
-     * Runs one test, and blocks until it has ended.
-     *
-     * @param round the directory of the failed round
-     * @param minimal the lines of a schedule that replaces the round's faults
-     * @param withEarlierRounds whether the cluster first repeats the rounds before the failed one
-     * @throws BadInput if the round can't be read, or can't run with today's options
-     * @throws LabException if the lab fails
-     */
-    RoundReplay replay(
-        Path round, Optional<String> minimal, boolean withEarlierRounds, StopGoal goal, Path store)
-        throws IOException, InterruptedException;
+    /** The test with which the hunt saw a cause. */
+    RegressionFile stored(HuntCause cause) throws IOException;
+
+    RegressionFile withTodaysOptions(RegressionFile stored);
+
+    ReplayStarter starter(Path store);
   }
 
   /**
@@ -84,11 +82,9 @@ public final class HuntRecheck {
 
   private RunResult recheckAll(Optional<Integer> tries) throws IOException, InterruptedException {
     List<RecheckedCause> results = new ArrayList<>();
-    for (HuntCause cause : journal.record().causes()) {
-      if (cause.failsTest()) {
-        int needed = tries.orElse(journal.record().failureRate(cause).passesNeeded());
-        results.add(recheck(cause, results.size() + 1, needed));
-      }
+    for (HuntCause cause : journal.record().failingCauses()) {
+      int needed = tries.orElse(journal.record().failureRate(cause).passesNeeded());
+      results.add(recheck(cause, results.size() + 1, needed));
     }
     RunResult result =
         new RecheckSummary(journal.record(), results, List.copyOf(changedOptions), notes.notes())
@@ -105,87 +101,75 @@ public final class HuntRecheck {
     return result;
   }
 
-  /** Inconclusive replays are repeated, until there are more of them than tries. */
   private RecheckedCause recheck(HuntCause cause, int number, int tries)
       throws InterruptedException {
-    Optional<String> minimal = cause.reproducer().map(MinimalFaults::schedule);
-    List<Path> rounds = new ArrayList<>(rounds(cause));
-    String files = "../" + cause.first().directory();
+    output.print("cause " + number, cause.first().symptom());
+    Optional<ReplaySeries> series = Optional.empty();
     String problem = "";
-    int passed = 0;
     try {
-      boolean needsEarlierRounds = minimal.isEmpty() && !moveFirstRoundToFront(rounds);
-      for (int done = 0; passed < tries && done - passed <= tries; done++) {
-        output.print(
-            "cause " + number,
-            "%s: try %d of %d".formatted(cause.first().symptom(), passed + 1, tries));
-        RoundReplay replay =
-            lab.replay(
-                rounds.get(passed % rounds.size()),
-                minimal,
-                needsEarlierRounds,
-                new StopGoal(List.of(cause.first().group())),
-                folder.resolve("cause-" + number));
-        notes.add(replay.result().notes());
-        changedOptions.add(replay.changedOptions());
-        files = folder.toRealPath().relativize(replay.result().directory().toRealPath()).toString();
-        Optional<StoredFinding> failure = failure(cause, replay.result());
-        if (failure.isPresent()) {
-          FindingStatus status =
-              matches(cause, failure.get())
-                  ? FindingStatus.STILL_FAILS
-                  : FindingStatus.FAILS_DIFFERENTLY;
-          return new RecheckedCause(cause, status, passed + 1, failure.get().sentence(), files);
-        }
-        problem = replay.whyInconclusive().orElse("");
-        if (problem.isEmpty()) {
-          passed++;
-        } else {
-          output.print("  ignored", problem);
-        }
-      }
+      RegressionFile stored = lab.stored(cause);
+      RegressionFile file = lab.withTodaysOptions(stored);
+      changedOptions.add(
+          (only("Only in the hunt:", stored, file) + only("Only now:", file, stored)).strip());
+      ReplayStarter starter = new HuntStarter(lab.starter(folder.resolve("cause-" + number)));
+      series = Optional.of(new ReplaySeries(file, starter, SeriesLimits.check(tries)));
+      series.orElseThrow().run(file.goal(), () -> true);
     } catch (BadInput | LabException | IOException e) {
       problem = String.valueOf(e.getMessage());
     }
-    FindingStatus status =
-        passed == tries ? FindingStatus.NOT_REPRODUCED : FindingStatus.INCONCLUSIVE;
-    return new RecheckedCause(cause, status, passed, problem, files);
+    List<RunResult> replays = series.map(ReplaySeries::results).orElse(List.of());
+    replays.forEach(it -> notes.add(it.notes()));
+    Path files =
+        replays.isEmpty() ? hunt.resolve(cause.first().directory()) : replays.getLast().directory();
+    return RecheckedCause.of(cause, series, problem, relative(files));
   }
 
-  /** Returns whether one of the failures occurred on a new cluster. It is then replayed first. */
-  private static boolean moveFirstRoundToFront(List<Path> rounds) throws IOException {
-    for (int i = 0; i < rounds.size(); i++) {
-      if (StoredRounds.read(rounds.get(i)).size() <= 1) {
-        rounds.addFirst(rounds.remove(i));
-        return true;
-      }
+  private String relative(Path files) {
+    try {
+      return folder.toRealPath().relativize(files.toRealPath()).toString();
+    } catch (IOException e) {
+      return "."; // The round's files are gone.
     }
-    return false;
   }
 
-  /** Failures that were not minimized only look alike, so the tries take turns among them. */
-  private List<Path> rounds(HuntCause cause) {
-    List<Path> kept =
-        cause.failures().stream()
-            .sorted(Comparator.comparingInt(it -> it.kinds().size()))
-            .map(it -> hunt.resolve(it.directory()))
-            .filter(Files::exists)
-            .toList();
-    return cause.reproducer().isPresent() || kept.isEmpty()
-        ? List.of(hunt.resolve(cause.first().directory()))
-        : kept;
+  /** A forgotten option can look like a fix, so the report names each difference. */
+  private static String only(String heading, RegressionFile file, RegressionFile other) {
+    String words = ShellQuotes.words(file.options().minus(other.options()).words());
+    return words.isEmpty() ? "" : heading + words + ". ";
   }
 
-  /** The finding that reproduces the cause, or else any proved one. */
-  private static Optional<StoredFinding> failure(HuntCause cause, RunResult result) {
-    return result.failures().stream()
-        .filter(it -> matches(cause, it) || it.standing() == Standing.PROVED)
-        .min(Comparator.comparing(it -> !matches(cause, it)));
-  }
+  /** A loss that the contract allows makes a test invalid, but a hunt does not count it. */
+  private record HuntStarter(ReplayStarter starter) implements ReplayStarter {
+    @Override
+    public RunResult run(RegressionFile file, StopGoal goal)
+        throws IOException, InterruptedException {
+      RunResult result = starter.run(file, goal);
+      if (result.failures().isEmpty()
+          || result.failures().stream().anyMatch(it -> it.standing() != Standing.ALLOWED)) {
+        return result;
+      }
+      EdnMap results = EdnMap.read(result.directory().resolve(RunResult.TEST_FILE));
+      VerdictKind kind =
+          results.texts("obstacles").isEmpty() ? VerdictKind.VALID : VerdictKind.UNKNOWN;
+      return new RunResult(
+          result.command(),
+          result.directory(),
+          new ReportVerdict(kind, "", "").withNotes(result.notes()),
+          result.summary(),
+          "beside an allowed loss, too little was tested",
+          List.of(),
+          result.coverage(),
+          Map.of());
+    }
 
-  private static boolean matches(HuntCause cause, StoredFinding finding) {
-    String group = cause.first().group();
-    return FindingGroup.canCause(group, finding.group())
-        || FindingGroup.canCause(finding.group(), group);
+    @Override
+    public void report(String outcome) {
+      starter.report(outcome);
+    }
+
+    @Override
+    public String contract(RegressionFile file) throws IOException {
+      return starter.contract(file);
+    }
   }
 }

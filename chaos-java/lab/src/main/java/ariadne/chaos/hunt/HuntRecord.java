@@ -5,6 +5,8 @@ import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.plan.FaultDemand;
 import ariadne.chaos.replay.FailureRate;
+import ariadne.chaos.replay.MinimalFaults;
+import ariadne.chaos.replay.RegressionFile;
 import ariadne.chaos.report.RunNote;
 import ariadne.chaos.results.EventCoverage;
 import ariadne.chaos.results.FindingStatus;
@@ -28,6 +30,9 @@ import java.util.TreeSet;
 
 /** What one or more hunts have seen of a database, from the lines of their journals. */
 public final class HuntRecord {
+  /** The directory of the regression files, in that of the hunt. */
+  public static final String CAUSES = "causes";
+
   /** Some failures need more luck than a few tests have. */
   private static final int MOST_IN_VAIN = 3;
 
@@ -226,7 +231,7 @@ public final class HuntRecord {
     int rounds = (int) cause.failures().stream().map(HuntFailure::directory).distinct().count();
     return cause
         .reproducer()
-        .map(it -> new FailureRate(it.with(), it.of()))
+        .map(MinimalFaults::with)
         .orElseGet(() -> new FailureRate(rounds, (int) Math.max(rounds, numbers().rounds())));
   }
 
@@ -277,14 +282,24 @@ public final class HuntRecord {
     return causes.values().stream().filter(cause -> !cause.failures().isEmpty()).toList();
   }
 
+  /** The causes that count against the database. */
+  public List<HuntCause> failingCauses() {
+    return causes().stream().filter(HuntCause::failsTest).toList();
+  }
+
+  /** The path of a failing cause's regression file, in the directory of the hunt. */
+  public String regressionFile(HuntCause cause) {
+    return CAUSES + "/" + (failingCauses().indexOf(cause) + 1) + "/" + RegressionFile.NAME;
+  }
+
   /** Whether its fewest faults are unknown, and others that look the same were not in vain. */
   synchronized boolean isWorthShrinking(HuntCause cause) {
     return cause.shrunk() == null
         && !cause.first().isDeclarable()
         && failures.stream()
-                .filter(failure -> failure.group().equals(cause.first().group()))
+                .filter(failure -> FindingGroup.areSame(failure.group(), cause.first().group()))
                 .map(this::shrunk)
-                .filter(found -> found != null && found.faults().with() == 0)
+                .filter(found -> found != null && !found.faults().with().isMeasured())
                 .count()
             < MOST_IN_VAIN;
   }

@@ -3,7 +3,6 @@ package ariadne.chaos.hunt;
 import static ariadne.chaos.report.ReportFormatter.counted;
 
 import ariadne.chaos.evidence.Validity;
-import ariadne.chaos.replay.FailureRate;
 import ariadne.chaos.report.FileLink;
 import ariadne.chaos.report.FindingCard;
 import ariadne.chaos.report.FindingCard.CardEvidence;
@@ -58,7 +57,7 @@ record RecheckSummary(
                 : "The hunt has judged no round; run it again without --recheck."
             : "%d failing, %d not reproduced, %d inconclusive."
                 .formatted(failing, passing, causes.size() - failing - passing);
-    boolean isWeak = causes.isEmpty() || !causes.stream().allMatch(this::isFixShown);
+    boolean isWeak = causes.isEmpty() || !causes.stream().allMatch(RecheckedCause::isFixShown);
     String headline =
         switch (validity) {
           case VALID -> "No cause reproduced";
@@ -131,7 +130,8 @@ record RecheckSummary(
             counted(record.numbers().rounds(), "round"),
             cause
                 .reproducer()
-                .map(it -> " and in " + it.with() + " of " + counted(it.of(), "replay"))
+                .map(it ->
+                    " and in " + it.with().failed() + " of " + counted(it.with().runs(), "replay"))
                 .orElse(""),
             rechecks == 0 ? "" : " and in " + counted(rechecks, "recheck"),
             result.affectsVerdict() ? "" : proof(result));
@@ -139,20 +139,10 @@ record RecheckSummary(
 
   private String proof(RecheckedCause result) {
     return " "
-        + replayRate(result).proof(result.tries())
+        + result.proof()
         + (wasReproduced(result)
             ? ""
             : " No replay has ever reproduced it, so recheck the unfixed program too.");
-  }
-
-  private boolean isFixShown(RecheckedCause result) {
-    return replayRate(result).isFixShownBy(result.tries());
-  }
-
-  /** Rounds draw new faults, so their rate does not say how often the replay of one fails. */
-  private FailureRate replayRate(RecheckedCause result) {
-    HuntCause cause = result.cause();
-    return cause.reproducer().isPresent() ? record.failureRate(cause) : FailureRate.UNMEASURED;
   }
 
   private boolean wasReproduced(RecheckedCause result) {

@@ -66,21 +66,12 @@ public record FailureRate(int failed, int runs) {
     return passes;
   }
 
-  /** Says what so many passes are worth. */
-  public String proof(int passes) {
-    if (!isMeasured()) {
-      return ("Failed 0 of %d. The failure rate was not measured before the fix, so an unfixed"
-              + " program may pass too.")
-          .formatted(passes);
-    }
+  /** States the risk that remains after so many passes. */
+  String risk(int passes) {
     BigDecimal percent =
         BigDecimal.valueOf(100 * riskAfter(passes) - 1e-7).setScale(1, RoundingMode.CEILING);
-    return ("Failed %d of %d before, 0 of %d after. The risk that an unfixed program passes is at"
-            + " most %s %%%s.")
+    return "The risk that an unfixed program passes is at most %s %%%s."
         .formatted(
-            failed,
-            runs,
-            passes,
             percent.max(new BigDecimal("0.1")).stripTrailingZeros().toPlainString(),
             isFixShownBy(passes) ? "" : ", so this is weak evidence");
   }

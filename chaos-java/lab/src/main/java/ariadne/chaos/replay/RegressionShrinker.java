@@ -1,39 +1,58 @@
 package ariadne.chaos.replay;
 
-import ariadne.chaos.plan.StopGoal;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.replay.ReplaySeries.ReplayOutcome;
+import ariadne.chaos.replay.ReplaySeries.SeriesLimits;
+import ariadne.chaos.results.RunResult;
 import ariadne.chaos.verdict.FindingGroup;
 import ariadne.command.BadInput;
+import ariadne.faults.kinds.FaultKind;
+import ariadne.faults.steps.FaultSchedule;
 import ariadne.faults.steps.ScheduleReducer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import org.apache.commons.io.function.IOConsumer;
 
 /**
- * Removes steps and faults from a regression file, and then measures how often the rest fails. It
- * starts no test that is likely to end after its budget. Not thread-safe.
+ * Removes steps and faults from a regression file, and then measures how often the rest fails. Its
+ * search starts no test that is likely to end after its budget. Not thread-safe.
  */
 public final class RegressionShrinker {
   /** A rough time for starting the nodes, recovery, final reads and the check. */
-  public static final int OVERHEAD_SECONDS = 12;
+  private static final int OVERHEAD_SECONDS = 12;
 
-  /** A loop gets half of its time in a trial, which also favours those that fail reliably. */
-  private static final int MIN_TRIAL_SECONDS = 10;
+  /** Some databases fail without any fault, but not within the first seconds. */
+  public static final int MIN_SECONDS = 10;
 
   /** The part of the budget that the search leaves for the measurement. */
   private static final double MEASURING_SHARE = 0.25;
+
+  /** The number of replays of a control that decides something. */
+  private static final int CONTROLS = 3;
+
+  /** Another bug of the database must not end the measurement of this one. */
+  private static final SeriesLimits MEASUREMENT =
+      new SeriesLimits(FailureRate.ENOUGH_FAILURES, 2 * CONTROLS, 0, FailureRate.MAX_RUNS);
 
   private final RegressionFile original;
   private final ReplayStarter starter;
   private final IOConsumer<RegressionFile> saver;
   private final LongSupplier clockNanos;
-  private final StopGoal goal;
-  private Optional<RegressionFile> saved = Optional.empty();
+
+  /** The sets of fault kinds under which exactly the file's failure was seen. */
+  private final Set<Set<FaultKind>> provenKinds = new HashSet<>();
+
+  /** The smallest file that has failed, or else the original. */
+  private RegressionFile best;
+
+  private long endNanos;
 
   /**
    * @param saver gets each better file, and only one that has failed
@@ -47,50 +66,136 @@ public final class RegressionShrinker {
     this.starter = starter;
     this.saver = saver;
     this.clockNanos = clockNanos;
-    // A test that looks for lost writes would never stop early.
-    boolean isAny = original.finding().isEmpty() || FindingGroup.isOfLostWrites(original.finding());
-    goal = isAny ? StopGoal.ANY : new StopGoal(List.of(original.finding()));
+    this.best = original;
+    provenKinds.add(original.schedule().kinds());
+  }
+
+  /** A loop tries its steps many times in one test. */
+  public static int usualTries(RegressionFile file) {
+    return file.schedule().hasSteps() ? 1 : 2;
+  }
+
+  /** Looks only for a shorter loop of steps, and does not measure it. Blocks until it has ended. */
+  public RegressionFile shorten(Duration budget) throws InterruptedException {
+    endNanos = clockNanos.getAsLong() + budget.toNanos();
+    var _ = ScheduleReducer.shorten(original.faults(), it -> fails(withFaults(it), 1));
+    return best;
   }
 
   /**
-   * Blocks until the search has ended.
+   * Blocks until the search, the measurement and the controls have ended.
    *
    * @param tries tests after which a schedule counts as harmless
-   * @return the file that was saved last; empty if no test failed
    */
-  public Optional<RegressionFile> shrink(Duration budget, int tries)
-      throws IOException, InterruptedException {
-    long endNanos = clockNanos.getAsLong() + budget.toNanos();
-    long searchEndNanos = endNanos - (long) (MEASURING_SHARE * budget.toNanos());
-    String fewest =
-        ScheduleReducer.reduce(original.faults(), it -> fails(it, tries, searchEndNanos));
-    RegressionFile best = saved.isEmpty() ? original : original.withFaults(fewest);
-
-    ReplaySeries series = new ReplaySeries(best.with(FailureRate.UNMEASURED), OptionalInt.empty());
-    // A small budget still gets one test, or it could never save a file.
-    series.run(
-        starter,
-        goal,
-        () -> fits(best, endNanos) || (saved.isEmpty() && series.results().isEmpty()));
-    if (series.seen().isMeasured()) {
-      save(best.rate().failed() > series.seen().failed() ? best : series.measured());
-    } else if (original.rate().isMeasured() && series.seen().runs() > 0 && saved.isPresent()) {
-      save(original); // The smaller file has failed only once, perhaps by luck.
+  public MinimalFaults shrink(Duration budget, int tries) throws IOException, InterruptedException {
+    long measuringNanos = (long) (MEASURING_SHARE * budget.toNanos());
+    endNanos = clockNanos.getAsLong() + budget.toNanos() - measuringNanos;
+    boolean isSuspected = FindingGroup.isSuspected(original.finding());
+    if (isSuspected && !fails(original, tries)) { // It may have come from the machine.
+      return result(new FailureRate(0, tries), FailureRate.UNMEASURED, Optional.empty());
     }
-    return saved;
+    RegressionFile none = original.withFaults("");
+    boolean hasFaults = !original.faults().isEmpty() || original.drawsFaults();
+    if (!hasFaults || shows(none)) {
+      endNanos += measuringNanos;
+      return result(
+          measure(), hasFaults ? new FailureRate(1, 1) : FailureRate.UNMEASURED, Optional.empty());
+    }
+    search(tries);
+    endNanos += measuringNanos;
+    FailureRate with = measure();
+    // Only its controls can confirm a suspicion, so they run even if the time is up.
+    FailureRate later =
+        new ReplaySeries(none, starter, SeriesLimits.exactly(CONTROLS - 1))
+            .run(none.goal(), () -> with.isMeasured() && (isSuspected || fits(none)))
+            .seen();
+    FailureRate without = new FailureRate(later.failed(), later.runs() + 1);
+    // Passes with kills mean something only if most tests with power cuts fail.
+    boolean isReliable = 2 * with.failed() > with.runs() && !without.isMeasured();
+    return result(with, without, isReliable ? withKills() : Optional.empty());
   }
 
-  private boolean fails(String faults, int tries, long endNanos) throws InterruptedException {
-    RegressionFile smaller = original.withFaults(faults);
-    int seconds = Math.clamp(MIN_TRIAL_SECONDS, original.seconds() / 2, original.seconds());
-    RegressionFile trial =
-        smaller.schedule().steps().repeats()
-            ? smaller.with(ReplayOptions.of(TestSpec.option("--time-limit", seconds)))
-            : smaller;
+  private void search(int tries) throws InterruptedException {
+    // A node may need longer than the shortened rests until it recovers, or takes a snapshot.
+    boolean isCompact = hasFixedTimes() && fails(compact(original), tries);
+    var _ =
+        ScheduleReducer.reduce(
+            original.faults(),
+            it ->
+                !it.isEmpty()
+                    && fails(isCompact ? compact(withFaults(it)) : withFaults(it), tries));
+  }
+
+  private FailureRate measure() throws IOException, InterruptedException {
+    ReplaySeries series = new ReplaySeries(best, starter, MEASUREMENT);
+    if (series.file().rate().isEnough() && best.measurement().reached().isPresent()) {
+      save(best);
+      return best.rate();
+    }
+    // A small budget still gets one test, or it could never save a file.
+    series.run(
+        best.goal(), () -> fits(best) || (best.equals(original) && series.results().isEmpty()));
+    if (series.seen().isMeasured()) {
+      save(series.measured());
+    } else if (series.conclusive() > 0 && !best.equals(original)) {
+      save(original); // The smaller file has failed only once, perhaps by luck.
+      return measure();
+    }
+    return series.seen();
+  }
+
+  private Optional<FailureRate> withKills() throws IOException, InterruptedException {
+    Optional<FaultSchedule> kills = best.schedule().withKillsForPowerCuts(nodes());
+    if (kills.isEmpty()) {
+      return Optional.empty();
+    }
+    RegressionFile file = best.withFaults(kills.orElseThrow().lines(nodes()));
+    ReplaySeries series = new ReplaySeries(file, starter, SeriesLimits.exactly(CONTROLS));
+    return Optional.of(series.run(file.goal(), () -> true).seen()).filter(_ -> series.isComplete());
+  }
+
+  private MinimalFaults result(FailureRate with, FailureRate without, Optional<FailureRate> kills) {
+    List<String> kinds = best.schedule().kinds().stream().map(FaultKind::label).toList();
+    return new MinimalFaults(kinds, best.faults(), with, without, kills);
+  }
+
+  /** Whether the file has nothing but faults at their times, as a test records them. */
+  private boolean hasFixedTimes() {
+    FaultSchedule schedule = original.schedule();
+    return !schedule.faults().isEmpty()
+        && !schedule.hasSteps()
+        && schedule.awaited().isEmpty()
+        && !original.faults().contains("repeat");
+  }
+
+  private RegressionFile compact(RegressionFile file) {
+    return withFaults(file.schedule().compact().lines(nodes()));
+  }
+
+  /** The original with fewer faults, and without the time that the others took. */
+  private RegressionFile withFaults(String lines) {
+    RegressionFile smaller = original.withFaults(lines);
+    FaultSchedule before = original.schedule();
+    FaultSchedule after = smaller.schedule();
+    long seconds = original.seconds();
+    if (after.steps().repeats() && after.faults().isEmpty()) {
+      seconds = Math.max(RegressionFile.DEFAULT_SECONDS, seconds * after.size() / before.size());
+    } else if (hasFixedTimes()) {
+      seconds = Math.max(MIN_SECONDS, seconds - (before.endMillis() - after.endMillis()) / 1000);
+    }
+    return smaller.withSeconds((int) Math.min(seconds, original.seconds()));
+  }
+
+  private List<String> nodes() {
+    int count =
+        original.options().value("--nodes").map(Integer::parseInt).orElse(TestSpec.DEFAULT_NODES);
+    return IntStream.rangeClosed(1, count).mapToObj(it -> "n" + it).toList();
+  }
+
+  private boolean fails(RegressionFile file, int tries) throws InterruptedException {
     try {
-      for (int i = 0; i < tries && fits(trial, endNanos); i++) {
-        if (original.isShownBy(starter.run(trial, goal))) {
-          save(smaller);
+      for (int i = 0; i < tries && fits(trial(file)); i++) {
+        if (shows(file)) {
           return true;
         }
       }
@@ -102,13 +207,40 @@ public final class RegressionShrinker {
     }
   }
 
-  private boolean fits(RegressionFile test, long endNanos) {
+  /** A loop gets half of its time in a trial, which also favours those that fail reliably. */
+  private static RegressionFile trial(RegressionFile file) {
+    return file.schedule().steps().repeats() && file.schedule().faults().isEmpty()
+        ? file.withSeconds(Math.clamp(MIN_SECONDS, file.seconds() / 2, file.seconds()))
+        : file;
+  }
+
+  /**
+   * Runs one trial, and saves a file that fails. Lost writes show as another anomaly if clients
+   * overwrite them. Such a result counts, but never justifies dropping a kind of fault.
+   */
+  private boolean shows(RegressionFile file) throws IOException, InterruptedException {
+    Set<FaultKind> kinds = file.schedule().kinds();
+    boolean isProven = provenKinds.contains(kinds) && !kinds.isEmpty();
+    RunResult result = starter.run(trial(file), isProven ? file.goal() : file.exactGoal());
+    boolean isShown = isProven ? file.isShownBy(result) : file.isShownExactlyBy(result);
+    ReplayOutcome outcome = ReplayOutcome.of(file, result);
+    starter.report(
+        (outcome == ReplayOutcome.FAILS && !isShown ? ReplayOutcome.FAILS_DIFFERENTLY : outcome)
+            .phrase);
+    if (isShown) {
+      provenKinds.add(kinds);
+      save(file);
+    }
+    return isShown;
+  }
+
+  private boolean fits(RegressionFile test) {
     long nanos = Duration.ofSeconds((long) test.seconds() + OVERHEAD_SECONDS).toNanos();
     return endNanos - clockNanos.getAsLong() >= nanos;
   }
 
   private void save(RegressionFile file) throws IOException {
     saver.accept(file);
-    saved = Optional.of(file);
+    best = file;
   }
 }

@@ -1,27 +1,26 @@
 package ariadne.chaos.replay;
 
+import ariadne.chaos.plan.TestSpec;
 import ariadne.command.ShellQuotes;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
  * The options of {@code ./ariadne test} in a regression file.
  *
- * @param groups each is an option and its value
+ * @param groups each is an option and its value; those of the load come last
  */
 public record ReplayOptions(List<List<String>> groups) {
   /** The options that decide how often a bug shows, whichever program is tested. */
-  static final Set<String> OF_LOAD =
+  public static final Set<String> OF_LOAD =
       Set.of(
           "--workload", "--nodes", "--rate", "--concurrency", "--pace", "--time-limit", "--seed");
 
@@ -31,16 +30,13 @@ public record ReplayOptions(List<List<String>> groups) {
   private static final Set<String> OF_BUILD = Set.of("--env", "--argument", "--client");
 
   private static final String TARGET = "--target";
-  private static final String DIRECTORY = "${PWD}";
-  private static final String HOME = "${ARIADNE_HOME}";
-  private static final Pattern ABSOLUTE =
-      Pattern.compile("(?<![\\w./}~-])/[^\\s'\":;,/]+/[^\\s'\":;,]+");
-  private static final Pattern ABOVE = Pattern.compile("\\$\\{PWD}/[.][.][^\\s'\":;,]*");
-  private static final Pattern OF_SYSTEM =
-      Pattern.compile("/(usr/(local/)?)?(s?bin|lib\\w*|share|etc|dev|proc)/.*");
 
   public ReplayOptions {
-    groups = groups.stream().map(List::copyOf).toList();
+    groups =
+        groups.stream()
+            .map(List::copyOf)
+            .sorted(Comparator.comparing(it -> OF_LOAD.contains(name(it))))
+            .toList();
   }
 
   public static ReplayOptions of(List<String> words) {
@@ -90,19 +86,42 @@ public record ReplayOptions(List<List<String>> groups) {
             .toList());
   }
 
-  /** The same with absolute paths, for options that were written in a directory. */
-  public ReplayOptions resolvedIn(Path directory) {
-    List<List<String>> resolved = new ArrayList<>();
-    for (List<String> group : groups) {
-      List<String> words = withValues(group, new PathReference(DIRECTORY, directory)::expand);
-      words = withValues(words, new PathReference(HOME, home())::expand);
-      boolean isFolder = isTarget(words) && exists(directory, value(words));
-      resolved.add(
-          isFolder
-              ? List.of(TARGET, directory.resolve(value(words)).normalize().toString())
-              : words);
-    }
-    return new ReplayOptions(resolved);
+  /** The same with one option replaced or added. A flag has the value true. */
+  public ReplayOptions with(String option, Object value) {
+    return replacedBy(of(TestSpec.option(option, value)));
+  }
+
+  /** The options with certain names. */
+  public ReplayOptions only(Predicate<String> names) {
+    return new ReplayOptions(groups.stream().filter(it -> names.test(name(it))).toList());
+  }
+
+  /** The options that the others lack, or have with another value. */
+  public ReplayOptions minus(ReplayOptions others) {
+    return new ReplayOptions(groups.stream().filter(it -> !others.groups.contains(it)).toList());
+  }
+
+  /** The same with an absolute {@code --target}, if that names a folder from this directory. */
+  ReplayOptions withTargetIn(Path directory) {
+    return map(it ->
+        isTarget(it) && new PathReferences(directory).exists(value(it))
+            ? List.of(TARGET, directory.resolve(value(it)).normalize().toString())
+            : it);
+  }
+
+  /** The values of options that are written with references. */
+  ReplayOptions expanded(PathReferences paths) {
+    return map(it -> withValues(it, paths::expand));
+  }
+
+  /** The inverse of {@link #expanded}, with references for the paths near the directory. */
+  ReplayOptions contracted(PathReferences paths) {
+    return map(it ->
+        withValues(it, isTarget(it) ? (_, value) -> paths.contractTarget(value) : paths::contract));
+  }
+
+  private ReplayOptions map(UnaryOperator<List<String>> change) {
+    return new ReplayOptions(groups.stream().map(change).toList());
   }
 
   /**
@@ -119,56 +138,6 @@ public record ReplayOptions(List<List<String>> groups) {
         .toList();
   }
 
-  /** The inverse of {@link #resolvedIn}, as far as the paths are near the directory. */
-  ReplayOptions relativeTo(Path directory) {
-    List<List<String>> portable = new ArrayList<>();
-    for (List<String> group : groups) {
-      List<String> words = withValues(group, new PathReference(DIRECTORY, directory)::contract);
-      words = withValues(words, new PathReference(HOME, home())::contract);
-      words = words.stream().map(it -> portable(it, directory)).toList();
-      portable.add(
-          isTarget(words)
-              ? List.of(TARGET, value(words).replace(DIRECTORY + "/", "").replace(DIRECTORY, "."))
-              : words);
-    }
-    return new ReplayOptions(portable);
-  }
-
-  private static String portable(String word, Path directory) {
-    if (word.startsWith("/") && word.lastIndexOf('/') > 0 && exists(directory, word)) {
-      return portablePath(word, directory); // It may have spaces.
-    }
-    return ABSOLUTE
-        .matcher(word)
-        .replaceAll(it -> Matcher.quoteReplacement(portablePath(it.group(), directory)));
-  }
-
-  /** A text that names no file, such as the path of a URL, stays as it is. */
-  private static String portablePath(String text, Path directory) {
-    if (!exists(directory, text)) {
-      return text;
-    }
-    Path path = Path.of(text).normalize();
-    boolean isNear =
-        directory.getNameCount() > 0
-            && path.startsWith(directory.getRoot().resolve(directory.getName(0)))
-            && !OF_SYSTEM.matcher(text).matches();
-    return isNear ? DIRECTORY + "/" + directory.relativize(path) : text;
-  }
-
-  /** The paths that another machine may not have. The end of one may be a pattern or a variable. */
-  List<String> localPaths() {
-    Stream<String> absolute =
-        matches(ABSOLUTE)
-            .filter(it -> exists(Path.of("/"), it.substring(0, it.indexOf('/', 1))))
-            .filter(it -> !OF_SYSTEM.matcher(it).matches());
-    return Stream.concat(absolute, matches(ABOVE)).toList();
-  }
-
-  private Stream<String> matches(Pattern pattern) {
-    return words().stream().flatMap(it -> pattern.matcher(it).results()).map(MatchResult::group);
-  }
-
   /** The options that are neither of the load nor of the program, in a fixed order. */
   List<String> ofChecks() {
     return groups.stream()
@@ -178,24 +147,11 @@ public record ReplayOptions(List<List<String>> groups) {
         .toList();
   }
 
-  private static boolean exists(Path directory, String name) {
-    try {
-      return Files.exists(directory.resolve(name));
-    } catch (InvalidPathException e) {
-      return false;
-    }
-  }
-
-  private static Path home() {
-    return Path.of(System.getProperty("ariadne.home", ".")).toAbsolutePath().normalize();
-  }
-
   /** A line for each option of the database, and one for the load. */
   List<String> lines() {
-    Stream<List<String>> own = groups.stream().filter(it -> !OF_LOAD.contains(name(it)));
-    List<String> load =
-        groups.stream().filter(it -> OF_LOAD.contains(name(it))).flatMap(List::stream).toList();
-    return Stream.concat(own, Stream.of(load))
+    return Stream.concat(
+            only(it -> !OF_LOAD.contains(it)).groups.stream(),
+            Stream.of(only(OF_LOAD::contains).words()))
         .filter(words -> !words.isEmpty())
         .map(words -> ShellQuotes.words(words).strip())
         .toList();

@@ -30,9 +30,8 @@ public record ReplaySummary(ReplaySeries series) {
     ReportVerdict own = test.verdict();
     boolean hasFailed = hasFailed();
     boolean hasPassed = !hasFailed && series.isComplete();
-    boolean isProved = series.file().rate().isFixShownBy(series.count(ReplayOutcome.PASSES));
     VerdictKind kind =
-        hasFailed || (hasPassed && isProved)
+        hasFailed || (hasPassed && series.isFixShown())
             ? own.kind()
             : hasPassed ? VerdictKind.PARTIAL : VerdictKind.UNKNOWN;
     String headline = kind == VerdictKind.UNKNOWN ? "Unknown" : own.headline();
@@ -58,7 +57,7 @@ public record ReplaySummary(ReplaySeries series) {
   }
 
   private boolean hasFailed() {
-    return series.conclusive() > series.count(ReplayOutcome.PASSES);
+    return series.conclusive() > series.passes();
   }
 
   /** A proved failure comes before a suspected one. */
@@ -68,7 +67,9 @@ public record ReplaySummary(ReplaySeries series) {
             series.results().stream().filter(ReplaySummary::isProved).toList(),
             series.results(ReplayOutcome.FAILS),
             series.results(ReplayOutcome.FAILS_DIFFERENTLY),
-            series.results(series.isComplete() ? ReplayOutcome.PASSES : ReplayOutcome.INCONCLUSIVE))
+            series.isComplete()
+                ? series.results(ReplayOutcome.PASSES, ReplayOutcome.PASSES_WEAKLY)
+                : series.results(ReplayOutcome.INCONCLUSIVE))
         .filter(it -> !it.isEmpty())
         .findFirst()
         .orElseThrow()
@@ -81,9 +82,9 @@ public record ReplaySummary(ReplaySeries series) {
 
   private String counts(boolean hasFailed, boolean hasPassed) {
     FailureRate before = series.file().rate();
-    int passes = series.count(ReplayOutcome.PASSES);
+    int passes = series.passes();
     if (hasPassed) {
-      return before.proof(passes);
+      return series.proof();
     } else if (!hasFailed) {
       return ("Only %d of %s counted: a replay needs a verdict, and a pass in which every trigger"
               + " fires.")
@@ -106,9 +107,8 @@ public record ReplaySummary(ReplaySeries series) {
     long complete = 0;
     for (RunResult each : series.results()) {
       merger.add(each.notes());
-      EdnMap results = EdnMap.read(each.directory().resolve(RunResult.TEST_FILE));
-      passes += results.number("passes");
-      complete += results.number("complete-passes");
+      passes += EdnMap.read(each.directory().resolve(RunResult.TEST_FILE)).number("passes");
+      complete += each.coverage().reached().passes();
     }
     List<RunNote> notes = new ArrayList<>();
     if (passes > 0) {
@@ -126,6 +126,11 @@ public record ReplaySummary(ReplaySeries series) {
     merger.notes().stream()
         .filter(it -> it.kind() == NoteKind.WARNING)
         .forEach(it -> notes.add(own.contains(it) ? it : it.kind().note(it.label(), it.text())));
+    series.results(ReplayOutcome.INCONCLUSIVE).stream()
+        .filter(it -> !it.equals(decisive) || it.validity() == Validity.VALID)
+        .map(it -> NoteKind.WARNING.note("a replay did not count: " + ReplaySeries.reason(it)))
+        .distinct()
+        .forEach(notes::add);
     warnings.forEach(it -> notes.add(NoteKind.WARNING.note(it)));
     return notes;
   }

@@ -4,25 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.hunt.Hunt;
+import ariadne.chaos.hunt.HuntCause;
 import ariadne.chaos.hunt.HuntLab;
 import ariadne.chaos.hunt.HuntLab.HuntedCluster;
 import ariadne.chaos.hunt.HuntNumbers;
 import ariadne.chaos.hunt.HuntRecheck;
 import ariadne.chaos.hunt.HuntRecord;
 import ariadne.chaos.hunt.HuntSummary;
-import ariadne.chaos.hunt.RoundReplay;
 import ariadne.chaos.json.JsonValues;
 import ariadne.chaos.lab.DataDisks;
 import ariadne.chaos.local.LocalLabChoice;
 import ariadne.chaos.plan.FaultDemand;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.replay.Measurement;
+import ariadne.chaos.replay.MinimalFaults;
+import ariadne.chaos.replay.RegressionFile;
+import ariadne.chaos.replay.ReplayOptions;
+import ariadne.chaos.replay.ReplayStarter;
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.RunNote;
 import ariadne.chaos.results.JsonResult;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.VerdictPrinter;
 import ariadne.chaos.runner.WholeTest;
-import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.targets.TargetNodes;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.checker.edn.Edn;
@@ -173,9 +177,25 @@ final class EveryNoteTest {
     assertThat(store.resolve("hunt.edn")).content().contains(TEXTS);
     assertThat(hunt.findings().getFirst().sentence()).contains("planted-UNSYNCED");
 
+    RegressionFile file =
+        new RegressionFile(List.of(), store, ReplayOptions.of(List.of()), "", Measurement.NONE, "");
     HuntRecheck.ReplayLab lab =
-        (round, minimal, withEarlierRounds, goal, place) ->
-            new RoundReplay(RunResult.read(round), failed, Optional.empty(), false, List.of(), "");
+        new HuntRecheck.ReplayLab() {
+          @Override
+          public RegressionFile stored(HuntCause cause) {
+            return file;
+          }
+
+          @Override
+          public RegressionFile withTodaysOptions(RegressionFile stored) {
+            return stored;
+          }
+
+          @Override
+          public ReplayStarter starter(Path place) {
+            return (test, goal) -> failed;
+          }
+        };
     assertShown(new HuntRecheck(store, lab, output).run(Optional.of(1)));
   }
 

@@ -7,11 +7,16 @@ import ariadne.chaos.hunt.HuntRecheck;
 import ariadne.chaos.json.JsonValues;
 import ariadne.chaos.lab.LabException;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.replay.FailureRate;
+import ariadne.chaos.replay.Measurement;
+import ariadne.chaos.replay.RegressionFile;
+import ariadne.chaos.replay.RegressionFormat;
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.results.FindingStatus;
 import ariadne.chaos.results.RunNotes;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.RunResult.StoredFinding;
+import ariadne.chaos.results.TestReach;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.command.FileTrees;
 import ariadne.faults.schedule.FaultPace;
@@ -38,9 +43,6 @@ final class HuntRecheckTest {
   private static final Path RECORDINGS = Path.of("src/test/resources/ariadne/chaos/cli");
   private static final String ROUND = "clusters/1/register-mykv/20261231T190120.283";
   private static final String CUT = "{:kind :partition}";
-  private static final String IDLE = "{:kind :partition :words \"n1\" :not-real \"leaked\"}";
-  private static final String KILL = "{:kind :kill}";
-  private static final String IDLE_KILL = IDLE.replace("partition", "kill");
   private static final String STALE = "wrong answers: stale state";
   private static final String LOST = "wrong answers: lost writes";
   private static final String CRASH = "fatal-signal";
@@ -53,14 +55,7 @@ final class HuntRecheckTest {
       Map.ofEntries(
           Map.entry("pass", ":valid? true " + CUTS),
           Map.entry("unknown", ":valid? :unknown :why \"unavailable\" " + CUTS),
-          Map.entry("no-fault", ":valid? true"),
-          Map.entry("one-cut", passed(CUT)),
-          Map.entry("two-cuts", passed(CUT + CUT)),
-          Map.entry("one-idle", passed(IDLE + CUT.repeat(9))),
-          Map.entry("all-idle", passed(IDLE.repeat(9))),
-          Map.entry("cut-and-idle", passed(CUT + IDLE)),
-          Map.entry("cut-and-idle-kill", passed(CUT + IDLE_KILL)),
-          Map.entry("two-cuts-and-kill", passed(CUT + CUT + KILL)),
+          Map.entry("far", ":valid? true :reached {:writes 500}"),
           Map.entry("warning", ":warnings [\"n2 was slow\"] " + passed(CUT)),
           Map.entry("no-event", ":valid? true :missed-events [\"fsync\"] " + CUTS),
           Map.entry("stale", failed("false", "proved", STALE)),
@@ -73,7 +68,6 @@ final class HuntRecheckTest {
   @TempDir private Path store;
   private Path hunt;
   private String obstacles = "";
-  private String rounds = "";
   private final List<String> options = new ArrayList<>(List.of("--start=true", "--rate=7"));
   private final List<TestSpec> tests = new ArrayList<>();
   private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
@@ -101,25 +95,26 @@ final class HuntRecheckTest {
   private RunResult recheck(Integer tries, String script) throws Exception {
     tests.clear();
     List<String> names = List.of(script.split(" "));
-    TestProcess.TestStarter starter =
-        test -> {
+    ReplayProcess.TestStarter starter =
+        (test, place) -> {
           String name = names.get(Math.min(tests.size(), names.size() - 1));
           tests.add(test);
           if (name.equals("broken")) {
             throw new LabException("n1 did not start");
           }
-          Path directory = Files.createDirectory(test.store().resolve("test-" + tests.size()));
+          Path directory = Files.createDirectories(test.store().resolve("test-" + tests.size()));
           Files.writeString(
               directory.resolve("results.edn"), "{" + RESULTS.get(name) + obstacles + "}");
 
-          Files.writeString(directory.resolve("rounds.edn"), rounds);
           return new TestProcess.TestResult(0, "", 0, directory);
         };
-    return new HuntRecheck(
-            hunt,
-            new RoundReplayer(stored -> TestOptions.parse(options), starter),
-            TestOutput.plain(new PrintStream(printed, true, StandardCharsets.UTF_8)))
-        .run(Optional.ofNullable(tries));
+    PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
+    HuntRecheck.ReplayLab lab =
+        new HuntCommand.TodaysLab(
+            new CauseFiles(hunt),
+            stored -> TestOptions.parse(options),
+            place -> new ReplayProcess(place, out, starter));
+    return new HuntRecheck(hunt, lab, TestOutput.plain(out)).run(Optional.ofNullable(tries));
   }
 
   private void journal(String event, int finding, String keys) throws IOException {
@@ -148,10 +143,8 @@ final class HuntRecheckTest {
     "unknown pass lost,    STILL_FAILS,       1, 3",
     "crash-and-stale,      STILL_FAILS,       1, 1",
     "crash,                FAILS_DIFFERENTLY, 1, 1",
-    "pass unknown,         INCONCLUSIVE,      2, 4",
-    "slow,                 INCONCLUSIVE,      2, 3",
-    "no-fault,             INCONCLUSIVE,      2, 3",
-    "one-idle,             INCONCLUSIVE,      2, 3",
+    "pass unknown,         INCONCLUSIVE,      2, 5",
+    "slow,                 INCONCLUSIVE,      2, 1",
     "no-event,             INCONCLUSIVE,      2, 3",
     "pass broken,          INCONCLUSIVE,      2, 2"
   })
@@ -203,10 +196,11 @@ final class HuntRecheckTest {
     assertThat(test.nodes()).isEqualTo(3);
     assertThat(test.rate()).isEqualTo(100);
     assertThat(test.seed()).isEqualTo(stored.seed());
-    assertThat(test.timeLimitSeconds()).isEqualTo(stored.seconds());
-    assertThat(test.readSchedule().faults()).isNotEmpty().hasSameSizeAs(stored.schedule().faults());
+    assertThat(test.readSchedule().faults()).isNotEmpty();
+    assertThat(stored.schedule().lines(stored.nodes()))
+        .startsWith(test.readSchedule().lines(stored.nodes()));
     assertThat(printed.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " "))
-        .contains("Only in the hunt: --start ", "Only now: --start true.");
+        .contains("Only in the hunt: --", "Only now: --start true.");
   }
 
   @Test
@@ -214,9 +208,9 @@ final class HuntRecheckTest {
     recheck(2, "unknown warning stale");
     assertThat(printed.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " "))
         .containsSubsequence(
-            "cause 1 stale read: try 1 of 2",
-            "ignored it had no verdict: unavailable",
-            "try 2 of 2",
+            "cause 1 stale read",
+            "does not count",
+            "passes; 1 more must pass",
             "Still fails, in try 2.",
             "n2 was slow");
   }
@@ -230,16 +224,17 @@ final class HuntRecheckTest {
   }
 
   @Test
-  void theTriesTakeTurnsAmongTheStoredFailuresUntilOneIsMinimized() throws Exception {
+  void theSimplestFailureThatHasItsFilesIsReplayed() throws Exception {
     long first = StoredTest.read(hunt.resolve(ROUND)).seed();
-    addFailure(1, "\"partition\" \"kill\"");
     FileTrees.delete(addFailure(2, "\"partition\""));
-    addFailure(3, "\"partition\"");
-    recheck(4, "pass");
-    assertThat(tests).extracting(TestSpec::seed).containsExactly(first, 3L, 1L, first);
-    minimized(0, 5);
-    recheck(2, "pass");
-    assertThat(tests).extracting(TestSpec::seed).containsExactly(first, first);
+    addFailure(3, "\"partition\" \"kill\"");
+    Path round = Files.move(hunt.resolve(ROUND), hunt.resolve("away"));
+    recheck(1, "pass");
+    assertThat(tests).extracting(TestSpec::seed).containsExactly(3L);
+
+    Files.move(round, hunt.resolve(ROUND));
+    recheck(1, "pass");
+    assertThat(tests).extracting(TestSpec::seed).containsExactly(first);
   }
 
   /** Stores a copy of the recorded failure with another seed. */
@@ -258,29 +253,15 @@ final class HuntRecheckTest {
   }
 
   @Test
-  void aWholeRoundNeedsHalfOfItsEffectiveFaults() throws Exception {
-    edit("results.edn", ":nemesis\\s+\\[", "$0" + CUT + CUT + IDLE);
-    assertThat(recheck(1, "two-cuts").validity()).isEqualTo(Validity.VALID);
-    assertThat(recheck(1, "cut-and-idle").validity()).isEqualTo(Validity.UNKNOWN);
-  }
-
-  @Test
-  void eachKindOfFaultIsCountedSeparately() throws Exception {
-    edit("results.edn", ":nemesis\\s+\\[", "$0" + KILL);
-    journal("shrunk", 0, ":of 5 :with 5 :schedule \"" + TWO_CUTS + "4.000 kill n1 for 1.000\\n\"");
-    assertThat(recheck(1, "two-cuts-and-kill").validity()).isEqualTo(Validity.VALID);
-    assertThat(recheck(1, "two-cuts").validity()).isEqualTo(Validity.UNKNOWN);
-  }
-
-  @Test
-  void aMinimizedScheduleNeedsAllItsFaults() throws Exception {
+  void theJournalOfAnEarlierReleaseSuppliesTheMinimizedSchedule() throws Exception {
     minimized(0, 5);
-    assertThat(recheck(1, "one-cut").validity()).isEqualTo(Validity.UNKNOWN);
-    assertThat(recheck(1, "two-cuts").findings().getFirst().sentence())
-        .contains("Not reproduced in 1 try.", "5 of 5 replays")
-        .doesNotContain("No replay has ever");
-    assertThat(page()).contains("1.000 cut n1-n2");
+
+    assertThat(recheck(null, "pass").findings().getFirst().sentence())
+        .contains("Not reproduced in 3 tries.", "5 of 5 replays", "weak evidence")
+        .doesNotContain("No replay has ever", "%");
+    assertThat(page()).contains("1.000 cut n1-n2", PARTIAL);
     assertThat(Path.of(tests.getFirst().schedule())).content().contains("1.000 cut n1-n2");
+    assertThat(tests).allMatch(TestSpec::namesFaults);
   }
 
   @ParameterizedTest
@@ -295,18 +276,9 @@ final class HuntRecheckTest {
   }
 
   @Test
-  void aFaultThatNeverHadAnEffectIsNotRequired() throws Exception {
-    edit("results.edn", ":nemesis\\s+\\[", "$0" + IDLE + IDLE_KILL);
-    minimized(0, 5);
-    assertThat(recheck(1, "cut-and-idle").validity()).isEqualTo(Validity.VALID);
-    assertThat(recheck(1, "cut-and-idle-kill").validity()).isEqualTo(Validity.UNKNOWN);
-    assertThat(recheck(1, "all-idle").validity()).isEqualTo(Validity.UNKNOWN);
-  }
-
-  @Test
   void aFailoverRoundIsPacedAgain() throws Exception {
     edit("test.edn", "(:options .*?)( --pace \\w+)?\",", "$1 --pace failover\",");
-    assertThat(recheck(1, "no-fault one-idle").validity()).isEqualTo(Validity.VALID);
+    assertThat(recheck(1, "unknown pass").validity()).isEqualTo(Validity.VALID);
     assertThat(tests)
         .hasSize(2)
         .allMatch(it -> it.pace() == FaultPace.FAILOVER && it.pacesFailovers());
@@ -337,7 +309,7 @@ final class HuntRecheckTest {
 
   @Test
   void aForgottenAvailabilityRequirementIsNoFix() throws Exception {
-    edit("test.edn", ":served nil", ":served 90.0");
+    edit("test.edn", ":options \"", "$0 --served 90");
     assertThat(recheck(1, "pass").validity()).isEqualTo(Validity.UNKNOWN);
     options.add("--served=90");
     assertThat(recheck(1, "pass").validity()).isEqualTo(Validity.VALID);
@@ -354,13 +326,22 @@ final class HuntRecheckTest {
   }
 
   @Test
-  void tooFewTriesAreWeakEvidence() throws Exception {
-    minimized(0, 5);
-    assertThat(recheck(1, "pass").findings().getFirst().sentence())
+  void theFileOfAMinimizedCauseSupportsAStatedRisk() throws Exception {
+    journal("shrunk", 0, ":of 5 :with 5 :program \"shrunk/run\" :schedule \"" + TWO_CUTS + "\"");
+    RegressionFile file = new RegressionSource(StoredTest.read(hunt.resolve(ROUND)), 0).file();
+    Measurement measured =
+        new Measurement(new FailureRate(5, 5), Optional.of(new TestReach(0, 0, 400)), "");
+    RegressionFormat.write(
+        CauseFiles.with(file, TestOptions.parse(options)).with(measured),
+        hunt.resolve("shrunk/replay.txt"));
+
+    assertThat(recheck(1, "far").findings().getFirst().sentence())
         .contains("5 of 5 before, 0 of 1 after", "at most 16.7 %, so this is weak evidence");
     assertThat(page()).contains(PARTIAL);
-    recheck(null, "pass");
+    recheck(null, "far");
     assertThat(page()).doesNotContain(PARTIAL);
+    recheck(null, "pass");
+    assertThat(page()).contains(PARTIAL, "reached only");
   }
 
   @Test
@@ -423,26 +404,15 @@ final class HuntRecheckTest {
   void earlierRoundsAreRepeatedUnlessANewClusterHasFailed() throws Exception {
     String first = "{:seed 7 :workload \"set\" :faults {:kill 2}}\n";
     String both = first + "{:seed 8 :workload \"register\" :faults {:partition 2}}\n";
-    String half = both.replace(" 2}", " 1}");
     Files.writeString(hunt.resolve(ROUND).resolve("rounds.edn"), first);
     recheck(1, "pass");
     assertThat(tests.getFirst().rounds()).isOne();
     Files.writeString(hunt.resolve(ROUND).resolve("rounds.edn"), both);
-    for (String replayed :
-        List.of(
-            first,
-            both.replace("register", "set"),
-            both.replace(":kill 2", ""),
-            both.replace(":partition 2", "").replace(":kill 2", ":kill 2 :partition 2"),
-            half,
-            both)) {
-      rounds = replayed;
-      assertThat(recheck(1, "pass").validity())
-          .as(replayed)
-          .isEqualTo(List.of(half, both).contains(replayed) ? Validity.VALID : Validity.UNKNOWN);
-    }
+    assertThat(recheck(2, "pass").validity()).isEqualTo(Validity.VALID);
+    assertThat(tests).extracting(TestSpec::seed).containsOnly(7L);
     assertThat(String.join(" ", tests.getFirst().arguments()))
-        .contains("each:set,register,register", "--nemesis partition", "--seed 7 --rounds 3");
+        .contains("each:set,register,register", "--nemesis partition", "--rounds 3")
+        .contains("--require fault.partition>=1 ");
     minimized(0, 0);
     recheck(1, "pass");
     assertThat(tests.getFirst().rounds()).isEqualTo(3);
@@ -457,6 +427,6 @@ final class HuntRecheckTest {
     assertThat(RunNotes.texts(recheck(1, "pass").notes(), NoteKind.WARNING))
         .singleElement()
         .asString()
-        .contains("Only in the hunt: --env 'A=$((1+1))'");
+        .contains("Only in the hunt:", "--env 'A=$((1+1))'");
   }
 }

@@ -3,11 +3,16 @@ package ariadne.chaos.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.replay.RegressionFile;
+import ariadne.chaos.results.RunResult;
+import ariadne.faults.steps.FaultSchedule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class RegressionSourceTest {
   private static final String STEPS =
@@ -50,7 +55,40 @@ final class RegressionSourceTest {
         .isEqualTo("step isolate leader, clock leader -10s until write + 0.31\nloop\n");
     assertThat(file.finding()).isEqualTo("bug");
     assertThat(String.join(" ", file.options().words()))
-        .isEqualTo("--target etcd --pace failover --time-limit 20 --seed 7 --require-faults any");
+        .isEqualTo("--target etcd --require-faults any --pace failover --time-limit 20 --seed 7");
+  }
+
+  @Test
+  void aStepKeepsTheRoleWhoseFileItWaitsFor() throws IOException {
+    assertThat(file("1 step isolate pivot until replace leader + 1 within 3", 1, 4).faults())
+        .isEqualTo("step isolate pivot until replace leader + 1 within 3\nloop\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, false, 24", "0, true, 36", "2, false, 33", "2, true, 61"})
+  void aReplayOfASlowStoreGoesOnForLonger(long latency, boolean asksForServed, int seconds)
+      throws IOException {
+    file("", 1, 2);
+    FaultSchedule kill = FaultSchedule.parse("ariadne schedule 1\n20 kill n1 for 1\n", 90_000);
+    StoredTest test =
+        new StoredTest(
+            RunResult.read(directory),
+            "",
+            "",
+            asksForServed,
+            1,
+            90,
+            List.of("n1"),
+            kill,
+            false,
+            latency * 1_000_000_000);
+
+    assertThat(new RegressionSource(test, 0).file(kill).seconds()).isEqualTo(seconds);
+  }
+
+  @Test
+  void aFailureBeforeAnyFaultIsReplayedWithoutFaults() throws IOException {
+    assertThat(file("20 kill n1 for 1", 1, 4).drawsFaults()).isFalse();
   }
 
   @Test

@@ -22,7 +22,7 @@ final class TargetPropertiesTest {
       throws IOException {
     Files.writeString(
         folder.resolve("target.properties"), "header=X-Token: zq9\n" + key + "=(?:E) \\d\\\\w");
-    ShrunkTest.copyTarget(folder, copy);
+    Reproducer.copyTarget(folder, copy);
     assertThat(TargetFolder.read(copy).property(key, "")).isEqualTo("(?:E) \\d\\w");
   }
 

@@ -2,7 +2,8 @@ package ariadne.chaos.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ariadne.chaos.shrink.MinimalFaults;
+import ariadne.chaos.replay.FailureRate;
+import ariadne.chaos.replay.MinimalFaults;
 import ariadne.chaos.verdict.Standing;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +59,13 @@ final class HuntDrawTest {
   void mostClustersLookBehindACauseWhoseFaultsAreKnown() {
     ShrunkFailure shrunk =
         new ShrunkFailure(
-            "run", new MinimalFaults(List.of("pause"), "", 9, 0, 10, Optional.empty()));
+            "run",
+            new MinimalFaults(
+                List.of("pause"),
+                "",
+                new FailureRate(9, 10),
+                new FailureRate(0, 10),
+                Optional.empty()));
     assertThat(meeting(Set.of("pause"), shrunk)).isBetween(700L, 800L);
   }
 

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.chaos.hunt.HuntLab.HuntedCluster;
 import ariadne.chaos.plan.FaultDemand;
 import ariadne.chaos.process.FreeMemory;
-import ariadne.chaos.shrink.MinimalFaults;
+import ariadne.chaos.replay.FailureRate;
+import ariadne.chaos.replay.MinimalFaults;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.chaos.verdict.Standing;
 import ariadne.checker.edn.Edn;
@@ -130,9 +131,8 @@ final class HuntTest {
       return new MinimalFaults(
           found.contains(AWAY) ? List.of("clock", first) : List.of(first),
           "2.000 " + first + " n1 for 1.000\n",
-          9,
-          0,
-          10,
+          new FailureRate(9, 10),
+          new FailureRate(0, 10),
           Optional.empty());
     }
   }
@@ -162,7 +162,11 @@ final class HuntTest {
         throws IOException {
       super.shrink(directory, finding, output, turns);
       return new MinimalFaults(
-          List.of("kill"), "2.000 kill n1 for 1.000\n", with, without, 5, Optional.empty());
+          List.of("kill"),
+          "2.000 kill n1 for 1.000\n",
+          new FailureRate(with, 5),
+          new FailureRate(without, 5),
+          Optional.empty());
     }
   }
 
@@ -243,7 +247,7 @@ final class HuntTest {
     HuntRecord record = hunt(Hunt.SEARCH_ROUNDS + 32, new FaultyLab());
     assertThat(names(record))
         .containsExactly(AWAY, "acknowledged writes are gone", "stale read"); // Power kills, too.
-    assertThat(record.causes()).allMatch(cause -> cause.shrunk().faults().with() == 9);
+    assertThat(record.causes()).allMatch(cause -> cause.shrunk().faults().with().failed() == 9);
     assertThat(told).filteredOn(text -> text.startsWith("new: ")).hasSize(3);
     assertThat(shownCauses).isEqualTo(3);
     assertThat(record.numbers().met()).isEqualTo(record.numbers().rounds());
@@ -388,7 +392,7 @@ final class HuntTest {
     HuntCause cause = recorded.causes().getFirst();
     assertThat(cause.first().standing()).isEqualTo(Standing.PROVED);
     assertThat(cause.shrunk().faults().kinds()).containsExactly("kill");
-    assertThat(cause.shrunk().faults().with()).isPositive();
+    assertThat(cause.shrunk().faults().with().failed()).isPositive();
 
     HuntRecord resumed = hunt(2, new CorrectLab());
     assertThat(resumed.causes()).isEqualTo(recorded.causes());
@@ -508,7 +512,11 @@ final class HuntTest {
                   throws IOException {
                 super.shrink(directory, finding, output, turns);
                 return new MinimalFaults(
-                    List.of("kill", "partition"), "", 9, 0, 10, Optional.empty());
+                    List.of("kill", "partition"),
+                    "",
+                    new FailureRate(9, 10),
+                    new FailureRate(0, 10),
+                    Optional.empty());
               }
             });
     assertThat(record.causes()).hasSize(1);
@@ -738,6 +746,7 @@ final class HuntTest {
           HuntLine.of(HuntLine.SHRUNK)
               .with("directory", title)
               .with("with", 5L)
+              .with("of", 5L)
               .with("kinds", List.of(title.equals(first) ? needs : "kill")),
           "");
     }

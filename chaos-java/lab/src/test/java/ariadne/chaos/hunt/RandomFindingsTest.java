@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ariadne.chaos.evidence.Validity;
 import ariadne.chaos.hunt.HuntLab.HuntedCluster;
 import ariadne.chaos.plan.FaultDemand;
+import ariadne.chaos.replay.FailureRate;
+import ariadne.chaos.replay.MinimalFaults;
 import ariadne.chaos.results.FindingStatus;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.RunResult.StoredFinding;
-import ariadne.chaos.shrink.MinimalFaults;
 import ariadne.chaos.terminal.TestOutput;
 import ariadne.testing.Scale;
 import java.io.IOException;
@@ -120,7 +121,11 @@ final class RandomFindingsTest {
       }
       Files.writeString(Files.createDirectory(output).resolve("run"), name);
       return new MinimalFaults(
-          List.of("kill"), "", pool.get(name).repeats ? 3 : 0, 0, 5, Optional.empty());
+          List.of("kill"),
+          "",
+          new FailureRate(pool.get(name).repeats ? 3 : 0, 5),
+          new FailureRate(0, 5),
+          Optional.empty());
     }
 
     @Override

@@ -3,16 +3,20 @@ package ariadne.chaos.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.plan.StopGoal;
+import ariadne.chaos.replay.ReplaySeries.SeriesLimits;
 import ariadne.chaos.report.RunNote;
 import ariadne.chaos.report.VerdictKind;
 import ariadne.chaos.results.RunResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,11 +28,117 @@ final class ReplaySeriesTest {
   /** Enough that chance moves a share of 3.6 %, the exact maximum, to 5 % once in a million. */
   private static final int PROGRAMS = 5_000;
 
+  /** Chooses the limits as the command does. */
   private static ReplaySeries run(RegressionFile file, OptionalInt times, Supplier<RunResult> next)
       throws Exception {
-    ReplaySeries series = new ReplaySeries(file, times);
-    series.run((it, goal) -> next.get(), StopGoal.ANY, () -> true);
-    return series;
+    SeriesLimits usual = file.rate().isEnough() ? SeriesLimits.check(0) : SeriesLimits.MEASUREMENT;
+    return run(
+        file,
+        (it, goal) -> next.get(),
+        times.isPresent() ? SeriesLimits.exactly(times.getAsInt()) : usual);
+  }
+
+  private static ReplaySeries run(RegressionFile file, ReplayStarter starter, SeriesLimits limits)
+      throws Exception {
+    return new ReplaySeries(file, starter, limits).run(StopGoal.ANY, () -> true);
+  }
+
+  /** A store that fails at its hundredth write, unless it is fixed. */
+  private static ReplayStarter store(
+      double writesPerSecond, boolean isFixed, List<Integer> seconds) {
+    return (file, goal) -> {
+      seconds.add(file.seconds());
+      long writes = (long) (writesPerSecond * file.seconds());
+      return writes >= 100 && !isFixed
+          ? FakeReplays.result("bug", Path.of("."))
+          : FakeReplays.result("pass", Path.of("."), writes);
+    };
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          5   | true  | 0 | 20 20 20 20    | is at most 3.1 %.
+          2.5 | false | 1 | 20 56          |
+          2.5 | true  | 0 | 20 56 56 56 56 | is at most 3.1 %.
+          1   | false | 0 | 20 80 80 80 80 | reached only 2 passes, 0 failovers, 80 writes, and
+          0   | false | 0 | 20 80 80 80 80 | This is weak evidence
+          """)
+  void aSlowerStoreRunsLongerOrPassesWithoutARisk(
+      double speed, boolean isFixed, int failures, String lengths, String proof) throws Exception {
+    List<Integer> seconds = new ArrayList<>();
+    RegressionFile file = FILE.with(FakeReplays.measured(3, 3));
+
+    ReplaySeries series = run(file, store(speed, isFixed, seconds), SeriesLimits.check(0));
+
+    assertThat(seconds).map(String::valueOf).containsExactly(lengths.split(" "));
+    assertThat(series.seen().failed()).isEqualTo(failures);
+    if (failures == 0) {
+      assertThat(series.proof()).contains(proof);
+      assertThat(series.proof().contains("%")).isEqualTo(isFixed);
+      assertThat(series.isFixShown()).isEqualTo(isFixed);
+    }
+    assertThat(series.measured()).isEqualTo(file);
+  }
+
+  @Test
+  void aMeasurementKeepsTheLengthThatItNeeded() throws Exception {
+    RegressionFile file = FILE.with(FakeReplays.measured(5, 5));
+
+    RegressionFile measured =
+        run(file, store(2.5, false, new ArrayList<>()), SeriesLimits.MEASUREMENT).measured();
+
+    assertThat(measured.seconds()).isEqualTo(56);
+    assertThat(measured.measurement()).isEqualTo(FakeReplays.measured(3, 3));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"bug pass pass pass, 1, 4", "pass pass pass pass, 3, 3"})
+  void aMeasurementWithAFailureReplacesTheOldOne(String endings, int failed, int runs)
+      throws Exception {
+    Iterator<String> script = List.of(endings.split(" ")).iterator();
+    ReplaySeries series =
+        run(
+            FILE.with(FakeReplays.measured(3, 3)),
+            OptionalInt.of(4),
+            () -> FakeReplays.result(script.next(), Path.of(".")));
+
+    assertThat(series.measured().rate()).isEqualTo(new FailureRate(failed, runs));
+  }
+
+  @Test
+  void aRateWithoutItsCountsStatesNoRisk() throws Exception {
+    RegressionFile file = FILE.with(Measurement.of(new FailureRate(3, 3)));
+
+    ReplaySeries series = run(file, store(9, true, new ArrayList<>()), SeriesLimits.check(0));
+
+    assertThat(series.isFixShown()).isFalse();
+    assertThat(series.proof()).contains("3 of 3 before, 0 of 4 after").doesNotContain("%");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0000000a, true", "0000000b, false"})
+  void aRateLapsesUnderAnotherContract(String contract, boolean holds) throws Exception {
+    RegressionFile file =
+        FakeReplays.file(
+            "failed 3 of 3; reached 0 passes, 0 failovers, 1 writes contract " + contract);
+    ReplayStarter starter =
+        new ReplayStarter() {
+          @Override
+          public RunResult run(RegressionFile test, StopGoal goal) {
+            return FakeReplays.result("pass", Path.of("."));
+          }
+
+          @Override
+          public String contract(RegressionFile test) {
+            return "0000000a";
+          }
+        };
+
+    assertThat(run(file, starter, SeriesLimits.check(0)).proof().contains("3 of 3"))
+        .isEqualTo(holds);
   }
 
   /** The user measures again until there is a rate, changes nothing, and checks the "fix". */
@@ -91,7 +201,7 @@ final class ReplaySeriesTest {
     AtomicInteger count = new AtomicInteger();
     ReplaySeries series =
         run(
-            FILE.with(new FailureRate(before, before)),
+            FILE.with(FakeReplays.measured(before, before)),
             times == null ? OptionalInt.empty() : OptionalInt.of(times),
             () ->
                 FakeReplays.result(
@@ -102,6 +212,8 @@ final class ReplaySeriesTest {
     assertThat(count).hasValue(runs);
     assertThat(result.verdict().kind()).isEqualTo(kind);
     assertThat(result.summary()).contains(text);
+    assertThat(result.notes().toString().contains("did not count: answers were corrupt"))
+        .isEqualTo(endings.contains("unknown pass"));
     assertThat(result.next())
         .isEqualTo(endings.matches(".*(bug|other|suspected).*") ? "again" : "");
     assertThat(result.notes())

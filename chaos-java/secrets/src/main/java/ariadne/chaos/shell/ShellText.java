@@ -2,6 +2,7 @@ package ariadne.chaos.shell;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -16,6 +17,7 @@ public record ShellText(List<List<DecodedText>> commands, List<DecodedText> text
   private static final char UNQUOTED = 0;
   private static final String BLANKS = " \t\r\n";
   private static final String ENDS_OF_WORD = " \t\n;&|()<>`";
+  private static final Pattern END_OF_LINE = Pattern.compile("(?<!\\\\)\n");
   private static final Pattern HERE_DOCUMENT = Pattern.compile("(?<!<)<<-?[ \\t]*['\"\\\\]?(\\w+)");
 
   public static ShellText of(String source) {
@@ -61,6 +63,43 @@ public record ShellText(List<List<DecodedText>> commands, List<DecodedText> text
     return words.stream().map(DecodedText::text).collect(Collectors.toCollection(ArrayList::new));
   }
 
+  /**
+   * A line with the lines that continue it.
+   *
+   * @param end the position of its last line break, or else the length of the text
+   */
+  public record ShellLine(List<String> words, Optional<String> comment, int end) {}
+
+  /**
+   * Reads the line that begins at a position. A backslash at its end continues it, and so does an
+   * open quote.
+   *
+   * @param isPlain whether quotes and comments are ordinary text. The line is then a single word
+   * @throws IllegalArgumentException if a quote is not closed
+   */
+  public static ShellLine line(String text, int start, boolean isPlain) {
+    if (isPlain) {
+      Matcher end = END_OF_LINE.matcher(text);
+      int at = end.find(start) ? end.start() : text.length();
+      String line = text.substring(start, at).replaceAll("\\s*\\\\\n\\s*", " ").strip();
+      return new ShellLine(List.of(line), Optional.empty(), at);
+    }
+    List<DecodedText> words = new ArrayList<>();
+    int at = start;
+    while (at < text.length() && "\n#".indexOf(text.charAt(at)) < 0) {
+      int blanks = text.startsWith("\\\n", at) ? 2 : BLANKS.indexOf(text.charAt(at)) < 0 ? 0 : 1;
+      at = blanks > 0 ? at + blanks : addWord(words, text, at, BLANKS);
+    }
+    if (openQuote(text.substring(start, at)) != UNQUOTED) {
+      throw new IllegalArgumentException("a quote is not closed");
+    }
+    int end = text.indexOf('\n', at) < 0 ? text.length() : text.indexOf('\n', at);
+    return new ShellLine(
+        words.stream().map(DecodedText::text).toList(),
+        Optional.of(text.substring(at, end)).filter(it -> !it.isEmpty()),
+        end);
+  }
+
   private int addText(String source, int start, Pattern terminator) {
     Matcher found = terminator.matcher(source);
     int end = found.find(start) ? found.start() : source.length();
@@ -75,7 +114,9 @@ public record ShellText(List<List<DecodedText>> commands, List<DecodedText> text
     for (;
         at < source.length() && (quote != UNQUOTED || ends.indexOf(source.charAt(at)) < 0);
         at++) {
-      if (isEscape(source, at, quote)) {
+      if (quote == UNQUOTED && source.startsWith("\\\n", at)) {
+        at++;
+      } else if (isEscape(source, at, quote)) {
         word.add(source.charAt(at + 1), at, at + 2);
         at++;
       } else if (quoteAfter(source.charAt(at), quote) == quote) {

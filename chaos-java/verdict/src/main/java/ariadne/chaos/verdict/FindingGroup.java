@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * Derives the key by which a hunt groups findings that may share a cause, such as {@code "wrong
- * answers: lost writes"}. Keys are text because hunts store them and compare them on resuming, so
- * rewording one splits a stored cause.
+ * answers: lost writes"}, and decides whether two failures are the same. Keys are text because
+ * hunts store them and compare them on resuming, so rewording one splits a stored cause.
  */
 public final class FindingGroup {
   /** The prefix of the groups of invalid histories. Before release 0.4 it was their only group. */
@@ -25,7 +25,9 @@ public final class FindingGroup {
   private static final String LOST_WRITES = WRONG_ANSWERS + ": lost writes";
   private static final String ALLOWED = ", allowed";
 
+  private static final String SUSPECTED = ", suspected";
   private static final int MAX_CHARS = 160;
+  private static final Pattern PATH = Pattern.compile("(?<![\\w.])/[^\\s/]+/[^\\s']*");
   private static final Pattern NODE = Pattern.compile("\\bn\\d{1,3}\\b");
 
   /** Numbers, addresses, hashes and quoted data. */
@@ -43,7 +45,7 @@ public final class FindingGroup {
     if (finding.standing() == Standing.SUSPECTED) {
       return finding.type().label()
           + finding.declaration().map(it -> " " + it.line()).orElse("")
-          + ", suspected";
+          + SUSPECTED;
     }
     String said =
         switch (finding.basis()) {
@@ -74,12 +76,30 @@ public final class FindingGroup {
         + group.substring(WRONG_ANSWERS.length());
   }
 
+  /** The message of a crash may name a file, which is elsewhere in the next test. */
+  public static String withoutPaths(String group) {
+    return PATH.matcher(group).replaceAll("PATH");
+  }
+
+  public static boolean areSame(String group, String other) {
+    return withoutPaths(group).equals(withoutPaths(other));
+  }
+
+  /** Whether two failures are the same, or one can follow from the other's bug. */
+  public static boolean areRelated(String group, String other) {
+    return canCause(group, other) || canCause(other, group);
+  }
+
+  public static boolean isSuspected(String group) {
+    return group.endsWith(SUSPECTED);
+  }
+
   /**
    * Whether the bug behind one group can also produce another. A database that loses writes can
    * give any wrong answer: a forgotten dequeue, for example, looks like a redelivery.
    */
   public static boolean canCause(String group, String other) {
-    return group.equals(other)
+    return areSame(group, other)
         || (isOfLostWrites(group)
             && other.startsWith(WRONG_ANSWERS)
             && group.endsWith(ALLOWED) == other.endsWith(ALLOWED));
