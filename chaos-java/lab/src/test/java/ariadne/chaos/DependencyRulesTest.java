@@ -83,7 +83,9 @@ final class DependencyRulesTest {
           entry("logs", uses("report", IO)),
           entry("incident", uses("evidence logs page report service verdict", CHECKER, FAULTS)),
           entry("terminal", uses("evidence report", "org.jline.terminal..")),
-          entry("replay", uses("evidence plan report results shell verdict", FAULTS, IO, "ariadne.text")),
+          entry(
+              "replay",
+              uses("evidence plan report results shell verdict", FAULTS, IO, "ariadne.text")),
           entry("lab", uses("evidence logs", FAULTS, DISK)),
           entry("process", uses("evidence lab logs", LOG, IO, "org.jline.utils..")),
           entry("network", uses("lab process", FAULTS, LOG, IO)),

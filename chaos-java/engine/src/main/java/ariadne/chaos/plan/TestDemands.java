@@ -12,9 +12,6 @@ public record TestDemands(FaultDemand faults, List<Requirement> requirements) {
   /** For a test that another command runs, and whose coverage that command judges itself. */
   public static final TestDemands NONE = new TestDemands(FaultDemand.NONE, List.of());
 
-  /** For faults that the lab chose. */
-  public static final TestDemands ANY_FAULT = new TestDemands(FaultDemand.ANY, List.of());
-
   /**
    * The options that give these demands to a command with {@code --nemesis} or {@code --schedule}.
    *

@@ -49,7 +49,7 @@ record CauseFiles(Path hunt) {
     for (HuntCause cause : record.failingCauses()) {
       try {
         RegressionFormat.write(of(cause), hunt.resolve(record.regressionFile(cause)));
-      } catch (BadInput | IOException e) {
+      } catch (RuntimeException | IOException e) {
         output.report(NoteKind.WARNING.note("a cause has no regression file: " + e.getMessage()));
       }
     }
@@ -106,13 +106,15 @@ record CauseFiles(Path hunt) {
    */
   private static RegressionFile withDrawnFaults(
       RegressionFile file, StoredTest test, List<EdnMap> rounds) throws IOException {
-    List<String> nemeses = StoredSettings.read(test.result().directory()).nemeses();
+    StoredSettings settings = StoredSettings.read(test.result().directory());
+    List<String> nemeses = settings.nemeses();
     ReplayOptions options =
         file.options()
             .with("--nemesis", nemeses.isEmpty() ? "none" : String.join(",", nemeses))
             .with("--require-faults", "none")
             .with("--some-moves", true)
             .with("--time-limit", test.seconds());
+    options = settings.sparesMajority() ? options.with("--spare-majority", true) : options;
     Map<String, Long> faults = new TreeMap<>();
     for (EdnMap counts : rounds.stream().map(it -> it.nested("faults")).toList()) {
       counts.keys().forEach(kind -> faults.merge(kind, counts.number(kind), Long::sum));
@@ -155,8 +157,12 @@ record CauseFiles(Path hunt) {
             .replacedBy(ReplayOptions.of(spec.targetOptions()));
     String folder = spec.program().folder();
     options = folder.isEmpty() ? options : options.with("--target", folder);
-    boolean startsSlowly = spec.startSeconds() > TestSpec.DEFAULT_START_SECONDS;
-    if (startsSlowly && options.value("--start-seconds").isEmpty()) {
+    int startSeconds =
+        options
+            .value("--start-seconds")
+            .map(Integer::parseInt)
+            .orElse(TestSpec.DEFAULT_START_SECONDS);
+    if (spec.startSeconds() > startSeconds) {
       options = options.with("--start-seconds", spec.startSeconds());
     }
     return stored.withOptionsHere(options);

@@ -52,6 +52,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -521,29 +522,27 @@ public final class HuntCommand implements LabCommand {
       Path saved = Files.createDirectories(output).resolve(RegressionFile.NAME);
       try (PrintStream log =
           new PrintStream(output.resolve("shrink.log").toFile(), StandardCharsets.UTF_8)) {
+        AtomicLong testedNanos = new AtomicLong(); // The wait for a turn uses no budget.
+        ReplayProcess.TestStarter inTurn =
+            (test, place) -> {
+              turns.begin();
+              long startNanos = System.nanoTime();
+              try {
+                return ReplayProcess.runIn(test, place);
+              } finally {
+                testedNanos.addAndGet(System.nanoTime() - startNanos);
+                turns.end();
+              }
+            };
         ReplayStarter starter =
-            new ReplayProcess(
-                directory.resolve(ShrinkCommand.TESTS),
-                log,
-                (test, place) -> runInTurn(turns, test, place));
+            new ReplayProcess(directory.resolve(ShrinkCommand.TESTS), log, inTurn);
         MinimalFaults found =
             new RegressionShrinker(
-                    file, starter, it -> RegressionFormat.write(it, saved), System::nanoTime)
+                    file, starter, it -> RegressionFormat.write(it, saved), testedNanos::get)
                 .shrink(SHRINKING_TIME, RegressionShrinker.usualTries(file));
         RegressionFile best = Files.exists(saved) ? RegressionSource.read(saved) : file;
         Reproducer.write(best, found.sentence(), output).forEach(log::println);
         return found;
-      }
-    }
-
-    private static TestProcess.TestResult runInTurn(
-        ShrinkingTurns turns, TestSpec test, Path directory)
-        throws IOException, InterruptedException {
-      turns.begin();
-      try {
-        return ReplayProcess.runIn(test, directory);
-      } finally {
-        turns.end();
       }
     }
   }

@@ -4,6 +4,7 @@ import static ariadne.command.BadInput.require;
 
 import ariadne.chaos.plan.StopGoal;
 import ariadne.chaos.plan.TestSpec;
+import ariadne.chaos.replay.Measurement;
 import ariadne.chaos.replay.RegressionFile;
 import ariadne.chaos.replay.RegressionFormat;
 import ariadne.chaos.replay.RegressionShrinker;
@@ -17,6 +18,7 @@ import ariadne.chaos.results.RunResult;
 import ariadne.chaos.results.StoreDirectory;
 import ariadne.chaos.results.VerdictPrinter;
 import ariadne.chaos.terminal.TestOutput;
+import ariadne.command.BadInput;
 import ariadne.command.Launcher;
 import ariadne.command.Main;
 import ariadne.command.ShellQuotes;
@@ -45,8 +47,6 @@ import picocli.CommandLine.Unmatched;
 public final class ReplayCommand implements LabCommand {
   /** For a shorter loop. It allows about three trials that pass. */
   private static final Duration SEARCH_TIME = Duration.ofSeconds(75);
-
-  private static final int MAX_PASSES_OF_SHORTER = 2;
 
   @Unmatched private List<String> words = new ArrayList<>();
 
@@ -109,9 +109,9 @@ public final class ReplayCommand implements LabCommand {
     // A rate under other options says nothing about the stored test.
     RegressionFile kept = given.isEmpty() ? series.measured() : stored;
     if (Files.isDirectory(source) && !kept.equals(stored) && kept.rate().isMeasured()) {
-      RegressionFormat.write(kept, source.resolve(RegressionFile.NAME));
+      keep(kept, source);
     }
-    RegressionFormat.write(series.measured(), result.directory().resolve(RegressionFile.NAME));
+    keep(series.measured(), result.directory());
     JsonResult.write(result);
     new StoreDirectory(result.directory().toAbsolutePath()).link();
     if (VerdictFile.isWanted()) {
@@ -142,12 +142,12 @@ public final class ReplayCommand implements LabCommand {
       RegressionFile shorter =
           new RegressionShrinker(file, starter, _ -> {}, System::nanoTime).shorten(SEARCH_TIME);
       if (!shorter.equals(file)) {
-        ReplaySeries trial = new ReplaySeries(shorter, starter, limits);
-        // The shorter loop may have failed only by luck.
-        trial.run(StopGoal.ANY, () -> trial.passes() < MAX_PASSES_OF_SHORTER);
-        if (trial.seen().isEnough()) {
-          return trial;
+        series = new ReplaySeries(shorter, starter, limits).run(StopGoal.ANY, () -> true);
+        if (series.passes() < series.conclusive()) {
+          return series;
         }
+        // The shorter loop has failed only once. That rules out a proof of any fix.
+        series = new ReplaySeries(file.with(Measurement.NONE), starter, limits);
       }
     }
     return series.run(StopGoal.ANY, () -> true);
@@ -161,6 +161,15 @@ public final class ReplayCommand implements LabCommand {
     return measures
         ? "tests" + each + " measure how often it fails"
         : "a fix must pass " + series.passesNeeded() + " tests" + each;
+  }
+
+  /** Nobody asked for this copy, so its failure must not cost the verdict. */
+  private static void keep(RegressionFile file, Path test) {
+    try {
+      RegressionFormat.write(file, test.resolve(RegressionFile.NAME));
+    } catch (BadInput | IOException e) {
+      System.err.println("ariadne: warning: " + e.getMessage());
+    }
   }
 
   /** Returns the warnings. */

@@ -24,7 +24,6 @@ import picocli.CommandLine.Parameters;
     description = "Minimize the faults of a failed test or a regression file.")
 public final class ShrinkCommand implements LabCommand {
   static final String TESTS = "shrink-tests";
-  private static final String UNMEASURED = "It has failed, but its failure rate is not known.";
   private static final int FILE_MINUTES = 3;
   private static final int TIMED_MINUTES = 15;
 
@@ -115,14 +114,13 @@ public final class ShrinkCommand implements LabCommand {
             .shrink(
                 Duration.ofMinutes(budget),
                 tries != null ? tries : RegressionShrinker.usualTries(file));
-    if (best == null) {
-      System.out.println("\nNo replay failed, so nothing was saved. A longer --budget may help.");
+    if (!found.with().isMeasured()) {
+      System.out.println("\n" + found.sentence() + " A longer --budget may help.");
       return Main.UNKNOWN;
     }
-    String counts = found.with().runs() == 0 ? UNMEASURED : found.sentence();
-    System.out.println("\n" + best.faults() + counts);
+    System.out.println("\n" + best.faults() + found.sentence());
     if (output != null) {
-      Reproducer.write(best, counts, output).forEach(System.out::println);
+      Reproducer.write(best, found.sentence(), output).forEach(System.out::println);
       System.out.println("again        " + shown(output).resolve("run"));
     }
     best.warnings(save).forEach(it -> System.out.println("warning      " + it));
@@ -138,7 +136,7 @@ public final class ShrinkCommand implements LabCommand {
     RegressionFormat.write(file, save);
     best = file;
     if (output != null) {
-      var _ = Reproducer.write(file, UNMEASURED, output);
+      var _ = Reproducer.write(file, "Its failure rate was not measured.", output);
     }
   }
 

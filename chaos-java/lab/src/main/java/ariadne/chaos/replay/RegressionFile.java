@@ -74,6 +74,11 @@ public record RegressionFile(
             .orElse(options.value("--pace").isPresent());
   }
 
+  /** Whether its faults happen once, however long the test lasts. */
+  boolean hasFixedTimes() {
+    return !faults.isEmpty() && faults.lines().noneMatch(it -> it.matches("(loop|repeat)\\b.*"));
+  }
+
   public int seconds() {
     int usual = drawsFaults() ? TestSpec.DEFAULT_SECONDS : DEFAULT_SECONDS;
     return options

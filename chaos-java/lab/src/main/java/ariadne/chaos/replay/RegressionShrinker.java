@@ -94,7 +94,7 @@ public final class RegressionShrinker {
     if (isSuspected && !fails(original, tries)) { // It may have come from the machine.
       return result(new FailureRate(0, tries), FailureRate.UNMEASURED, Optional.empty());
     }
-    RegressionFile none = original.withFaults("");
+    RegressionFile none = control("");
     boolean hasFaults = !original.faults().isEmpty() || original.drawsFaults();
     if (!hasFaults || shows(none)) {
       endNanos += measuringNanos;
@@ -117,7 +117,7 @@ public final class RegressionShrinker {
 
   private void search(int tries) throws InterruptedException {
     // A node may need longer than the shortened rests until it recovers, or takes a snapshot.
-    boolean isCompact = hasFixedTimes() && fails(compact(original), tries);
+    boolean isCompact = isTimed() && fails(compact(original), tries);
     var _ =
         ScheduleReducer.reduce(
             original.faults(),
@@ -128,15 +128,11 @@ public final class RegressionShrinker {
 
   private FailureRate measure() throws IOException, InterruptedException {
     ReplaySeries series = new ReplaySeries(best, starter, MEASUREMENT);
-    if (series.file().rate().isEnough() && best.measurement().reached().isPresent()) {
-      save(best);
-      return best.rate();
-    }
     // A small budget still gets one test, or it could never save a file.
-    series.run(
-        best.goal(), () -> fits(best) || (best.equals(original) && series.results().isEmpty()));
+    series.run(best.goal(), () -> fits(best) || series.results().isEmpty());
     if (series.seen().isMeasured()) {
-      save(series.measured());
+      boolean isCutShort = !series.seen().isEnough() && series.file().rate().isEnough();
+      save(isCutShort ? best : series.measured());
     } else if (series.conclusive() > 0 && !best.equals(original)) {
       save(original); // The smaller file has failed only once, perhaps by luck.
       return measure();
@@ -149,7 +145,7 @@ public final class RegressionShrinker {
     if (kills.isEmpty()) {
       return Optional.empty();
     }
-    RegressionFile file = best.withFaults(kills.orElseThrow().lines(nodes()));
+    RegressionFile file = control(kills.orElseThrow().lines(nodes()));
     ReplaySeries series = new ReplaySeries(file, starter, SeriesLimits.exactly(CONTROLS));
     return Optional.of(series.run(file.goal(), () -> true).seen()).filter(_ -> series.isComplete());
   }
@@ -160,12 +156,14 @@ public final class RegressionShrinker {
   }
 
   /** Whether the file has nothing but faults at their times, as a test records them. */
-  private boolean hasFixedTimes() {
+  private boolean isTimed() {
     FaultSchedule schedule = original.schedule();
-    return !schedule.faults().isEmpty()
-        && !schedule.hasSteps()
-        && schedule.awaited().isEmpty()
-        && !original.faults().contains("repeat");
+    return original.hasFixedTimes() && !schedule.hasSteps() && schedule.awaited().isEmpty();
+  }
+
+  /** The requirements of the file may name faults that a control lacks. */
+  private RegressionFile control(String lines) {
+    return best.withOptions(best.options().only(it -> !it.equals("--require"))).withFaults(lines);
   }
 
   private RegressionFile compact(RegressionFile file) {
@@ -180,7 +178,7 @@ public final class RegressionShrinker {
     long seconds = original.seconds();
     if (after.steps().repeats() && after.faults().isEmpty()) {
       seconds = Math.max(RegressionFile.DEFAULT_SECONDS, seconds * after.size() / before.size());
-    } else if (hasFixedTimes()) {
+    } else if (isTimed()) {
       seconds = Math.max(MIN_SECONDS, seconds - (before.endMillis() - after.endMillis()) / 1000);
     }
     return smaller.withSeconds((int) Math.min(seconds, original.seconds()));

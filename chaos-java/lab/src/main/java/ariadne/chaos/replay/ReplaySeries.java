@@ -25,6 +25,8 @@ public final class ReplaySeries {
   /** The counts of equal replays vary, so a longer one aims above its goal. */
   private static final double MARGIN = 1.4;
 
+  private static final double NOISE = 1.1;
+
   /** The meaning of one replay. */
   public enum ReplayOutcome {
     FAILS("fails"),
@@ -107,7 +109,7 @@ public final class ReplaySeries {
       boolean isOpen = !isComplete() && passes() > 0 && passes() == conclusive();
       starter.report(
           replays.getLast().outcome.phrase
-              + (isOpen ? "; " + (passesNeeded() - passes()) + " more must pass" : ""));
+              + (isOpen ? "; " + passesLeft() + " more must pass" : ""));
     }
     return this;
   }
@@ -117,11 +119,15 @@ public final class ReplaySeries {
     ReplayOutcome outcome = ReplayOutcome.of(file, result);
     double shortfall =
         result.coverage().reached().shortfall(file.measurement().reached().orElse(TestReach.NONE));
-    if (shortfall <= 1 || !result.failures().isEmpty() || seen().isMeasured()) {
+    // A longer test has no further faults at fixed times, so it can't make up for any noise.
+    if (shortfall <= (file.hasFixedTimes() ? NOISE : 1)
+        || !result.failures().isEmpty()
+        || seen().isMeasured()) {
       return outcome;
     }
     int before = seconds;
-    seconds = (int) Math.min(MAX_STRETCH * file.seconds(), Math.ceil(MARGIN * shortfall * seconds));
+    int limit = (file.hasFixedTimes() ? 1 : MAX_STRETCH) * file.seconds();
+    seconds = (int) Math.min(limit, Math.ceil(MARGIN * shortfall * seconds));
     if (outcome != ReplayOutcome.PASSES) {
       return outcome;
     }
@@ -136,7 +142,14 @@ public final class ReplaySeries {
     return count(ReplayOutcome.FAILS) >= limits.failures
         || count(ReplayOutcome.FAILS_DIFFERENTLY) >= limits.otherFailures
         || conclusive() >= limits.runs
-        || (!seen().isMeasured() && passes() >= passesNeeded());
+        || (!seen().isMeasured() && passesLeft() <= 0);
+  }
+
+  /** Weak passes are long and support no risk, so half as many end a series of no fixed length. */
+  private int passesLeft() {
+    int left = passesNeeded() - passes();
+    int weak = limits.passes > 0 || file.hasFixedTimes() ? 0 : count(ReplayOutcome.PASSES_WEAKLY);
+    return weak == 0 ? left : Math.ceilDiv(left - weak, 2);
   }
 
   /** The file, without a rate that today's contract has ended. */

@@ -410,6 +410,9 @@ final class HuntRecheckTest {
     Files.writeString(hunt.resolve(ROUND).resolve("rounds.edn"), both);
     assertThat(recheck(2, "pass").validity()).isEqualTo(Validity.VALID);
     assertThat(tests).extracting(TestSpec::seed).containsOnly(7L);
+    edit("test.edn", "\\{", "{:spare-majority true ");
+    recheck(1, "pass");
+    assertThat(tests).singleElement().matches(TestSpec::sparesMajority);
     assertThat(String.join(" ", tests.getFirst().arguments()))
         .contains("each:set,register,register", "--nemesis partition", "--rounds 3")
         .contains("--require fault.partition>=1 ");

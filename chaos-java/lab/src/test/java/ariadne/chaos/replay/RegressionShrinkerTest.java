@@ -98,11 +98,17 @@ final class RegressionShrinkerTest {
   }
 
   @Test
-  void aFileThatCannotShrinkKeepsItsMeasurement() throws Exception {
-    RegressionFile measured = FILE.with(FakeReplays.measured(5, 5));
-    shrink(measured, 15, FILE.faults()::equals);
+  void aMeasuredFileOfAFixedProgramIsNotSaved() throws Exception {
+    assertThat(shrink(FILE.with(FakeReplays.measured(5, 5)), 15, it -> false).with().isMeasured())
+        .isFalse();
+    assertThat(saved).isEmpty();
+  }
 
-    assertThat(saved).containsOnly(measured);
+  @Test
+  void aControlHasNoRequirementOfTheFile() throws Exception {
+    shrink(FakeReplays.file("--require fault.kill>=1; 2 kill n1 for 1"), 9, it -> true);
+
+    assertThat(saved.getLast().options().words()).containsExactly("--nemesis", "none");
   }
 
   @Test

@@ -63,8 +63,8 @@ final class ReplaySeriesTest {
           5   | true  | 0 | 20 20 20 20    | is at most 3.1 %.
           2.5 | false | 1 | 20 56          |
           2.5 | true  | 0 | 20 56 56 56 56 | is at most 3.1 %.
-          1   | false | 0 | 20 80 80 80 80 | reached only 2 passes, 0 failovers, 80 writes, and
-          0   | false | 0 | 20 80 80 80 80 | This is weak evidence
+          1   | false | 0 | 20 80 80       | reached only 2 passes, 0 failovers, 80 writes, and
+          0   | false | 0 | 20 80 80       | This is weak evidence
           """)
   void aSlowerStoreRunsLongerOrPassesWithoutARisk(
       double speed, boolean isFixed, int failures, String lengths, String proof) throws Exception {
@@ -81,6 +81,17 @@ final class ReplaySeriesTest {
       assertThat(series.isFixShown()).isEqualTo(isFixed);
     }
     assertThat(series.measured()).isEqualTo(file);
+  }
+
+  @Test
+  void writesAfterTheLastTimedFaultMakeNoReplayStronger() throws Exception {
+    RegressionFile file = FakeReplays.file("5 kill n1 for 2").with(FakeReplays.measured(3, 3));
+    List<Integer> seconds = new ArrayList<>();
+
+    ReplaySeries series = run(file, store(2.5, true, seconds), SeriesLimits.check(0));
+
+    assertThat(seconds).containsExactly(20, 20, 20, 20);
+    assertThat(series.isFixShown()).isFalse();
   }
 
   @Test
