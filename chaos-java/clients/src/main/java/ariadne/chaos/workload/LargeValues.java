@@ -156,12 +156,12 @@ public final class LargeValues {
     if (!first.isServed()) {
       return first;
     }
-    boolean isReturned;
+    Reply large;
     try {
-      isReturned = isReturned(client, text(bytes, bytes));
+      large = writeAndRead(client, text(bytes, bytes));
     } catch (BadAnswer e) {
       client.close(); // Restarts the program, whose further lines would be taken for answers.
-      isReturned = false;
+      large = OptionalTrials.unsupported("");
     }
     Reply last = client.put(TRIAL_KEY, "2");
     if (!last.isServed()) {
@@ -170,14 +170,27 @@ public final class LargeValues {
                   .formatted(last.reason())
               + " parameter large=0");
     }
-    return isReturned && last.status() == first.status() ? last : OptionalTrials.unsupported("");
+    if (large.status() != ReplyStatus.OK) {
+      return large;
+    }
+    return last.status() == first.status() ? last : OptionalTrials.unsupported("");
   }
 
-  private static boolean isReturned(Database client, String text) throws InterruptedException {
+  /** A write without a clear answer may have met a bug, so its reply has a reason to warn of. */
+  private static Reply writeAndRead(Database client, String text) throws InterruptedException {
     long endNanos = System.nanoTime() + MAX_TRIAL_NANOS;
-    return client.put(TRIAL_KEY, text).status() == ReplyStatus.OK
-        && System.nanoTime() - endNanos < 0
-        && text.equals(
-            OptionalTrials.awaitRead(client, TRIAL_KEY, it -> !Objects.equals(it, "1")).value());
+    Reply write = client.put(TRIAL_KEY, text);
+    if (write.status() == ReplyStatus.INDETERMINATE) {
+      return OptionalTrials.unsupported(
+          "the store neither accepted nor rejected one (%s); see its logs"
+              .formatted(write.reason()));
+    }
+    boolean isReturned =
+        write.status() == ReplyStatus.OK
+            && System.nanoTime() - endNanos < 0
+            && text.equals(
+                OptionalTrials.awaitRead(client, TRIAL_KEY, it -> !Objects.equals(it, "1"))
+                    .value());
+    return isReturned ? write : OptionalTrials.unsupported("");
   }
 }

@@ -1,6 +1,7 @@
 package ariadne.chaos.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
@@ -24,6 +25,7 @@ final class LargeValuesTest {
     private final List<Integer> sizes = new ArrayList<>();
     private UnaryOperator<String> storing;
     private long bytes;
+    private ReplyStatus refusal = ReplyStatus.FAILED;
 
     LimitedStore(UnaryOperator<String> storing) {
       this.storing = storing;
@@ -41,7 +43,7 @@ final class LargeValuesTest {
       sizes.add(value.length());
       String stored = storing.apply(value);
       if (stored == null) {
-        return new Reply(ReplyStatus.FAILED, null, "too large");
+        return new Reply(refusal, null, "too large");
       }
       values.put(key, stored);
       return new Reply(ReplyStatus.OK, null, "");
@@ -101,6 +103,26 @@ final class LargeValuesTest {
               LargeValues.SIZES.stream().filter(it -> it <= largest).toList());
       assertThat(history).noneMatch(it -> it.value() instanceof String);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"FAILED, false", "INDETERMINATE, true"})
+  void onlyACleanRejectionIsASilentLimit(ReplyStatus refusal, boolean warns) {
+    LimitedStore store = new LimitedStore(it -> it.length() > 20_000 ? null : it);
+    store.refusal = refusal;
+    List<Reply> replies = new ArrayList<>();
+
+    new LargeValues()
+        .adaptTo(
+            trial -> {
+              replies.add(assertDoesNotThrow(() -> trial.ask(store)));
+              return replies.getLast().status() == ReplyStatus.OK;
+            },
+            Long.MAX_VALUE);
+
+    assertThat(replies).hasSize(3);
+    assertThat(replies.getLast().status()).isEqualTo(ReplyStatus.UNSUPPORTED);
+    assertThat(replies.getLast().reason().contains("too large")).isEqualTo(warns);
   }
 
   @Test
