@@ -120,7 +120,7 @@
                    (links directory)
                    facts
                    (phases test ops)
-                   [])
+                   (scenarios/band history))
       (timeline/build directory (record (page-faults/timeline-records history))
                       facts observed results
                       (some-> (brief/failure-lead history results) .namedFaults)))

@@ -8,8 +8,10 @@
    [jepsen.ariadne.fault-text :as fault-text]
    [jepsen.ariadne.faults :as faults])
   (:import
-   (ariadne.chaos.report ReportFormatter)
-   (ariadne.faults.steps LeaderFinding$Succession ScenarioDemand ScenarioResult ScenarioResult$ScenarioOutcome)))
+   (ariadne.chaos.report ReportFormatter ScenarioAttempt TimeSpan)
+   (ariadne.faults.steps LeaderFinding$Succession ScenarioDemand ScenarioPurposes ScenarioResult
+                         ScenarioResult$ScenarioOutcome)
+   (java.util Optional)))
 
 (defn stored-name [constant] (keyword (str/replace (str/lower-case constant) "_" "-")))
 (defn- lab-name [stored] (str/replace (str/upper-case (name stored)) "-" "_"))
@@ -35,9 +37,23 @@
              (some #(and (= name (:scenario %)) (<= start (:time %) end)) in-vain))
         (assoc :outcome :ineffective)))))
 
+(defn- lab-outcome [outcome] (ScenarioResult$ScenarioOutcome/valueOf (lab-name outcome)))
+
 (defn- results [history]
   (vec (for [{:keys [name outcome]} (attempts history)]
-         (ScenarioResult. name (ScenarioResult$ScenarioOutcome/valueOf (lab-name outcome)) 0 0))))
+         (ScenarioResult. name (lab-outcome outcome) 0 0))))
+
+(defn band
+  "The attempts for the report page. A scenario that was not played starts and ends at one time. An
+  attempt that was still running when the workload ended has an :end before its :start."
+  [history]
+  (let [workload-end (:end (coverage/workload-end history))]
+    (vec (for [{:keys [name outcome start end]} (attempts history)]
+           (ScenarioAttempt. name (ScenarioPurposes/of name)
+                             (if (= :happened outcome) "" (.phrase (lab-outcome outcome)))
+                             (Optional/ofNullable
+                               (cond (< start end) (TimeSpan. start end)
+                                     (> start end) (TimeSpan. start (max start workload-end)))))))))
 
 (defn missed
   "A phrase for each reason why scenarios did not happen."
@@ -107,8 +123,9 @@
   "Ends a partition where the node was killed or paused."
   [cut node faults]
   (reduce #(update %1 :end min (:requested %2)) cut
-          (filter (fn [{:keys [kind op end]}]
-                    (and (#{:kill :power :pause} kind) (get (:value op) node) (< (:start cut) end)))
+          (filter (fn [{:keys [op end]}]
+                    (and (:downtime? (faults/started-by op)) (get (:value op) node)
+                         (< (:start cut) end)))
                   faults)))
 
 (defn- rewound-leader-isolated? [nodes faults history]

@@ -87,7 +87,7 @@
                        "<h1>Valid</h1>"
                        "1 of 2 scenarios happened, with 4 failovers and 1 acknowledged write."
                        "not tested" "the scenario clock (a fault was skipped); --nemesis"
-                       "id=\"charts\"")))))
+                       "id=\"charts\"" "The leader is cut off alone.")))))
 
 (deftest the-headline-the-drawing-and-the-timeline-show-the-first-incident
   (let [ops (apply history (concat writes [[:ok :read [7 1] {:node "n2"}]

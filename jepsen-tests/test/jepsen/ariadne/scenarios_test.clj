@@ -56,6 +56,15 @@
     (is (= ["the scenario sleep (a fault had no effect)"] (missed 2)))
     (is (empty? (missed 2 4)))))
 
+(deftest the-band-has-the-span-of-each-attempt-that-was-played
+  (is (= [["alone" "" [5 6]] ["logs" "no time" [90 100]] ["clock" "need other faults" nil]]
+         (for [shown (scenarios/band
+                       (ended {:scenarios [(attempt "alone" :happened 5)
+                                           (assoc (attempt "logs" :unfinished 90) :end 3)
+                                           (assoc (attempt "clock" :omitted 3) :end 3)]}))]
+           [(.name shown) (.obstacle shown)
+            (when-let [span (.orElse (.span shown) nil)] [(.startNanos span) (.endNanos span)])]))))
+
 (deftest a-pass-leads-with-its-strength
   (let [calls [[:ok :write 1 {:id [1 1]}] [:ok :read 1] [:info :write 2 {:id [1 2]}]
                [:ok :cas [1 3] {:id [1 3]}]]
