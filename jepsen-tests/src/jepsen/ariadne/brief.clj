@@ -108,6 +108,8 @@
           gaps (concat (scenarios/missed ops)
                        (map #(str % " (no operation succeeded meanwhile)") idle)
                        (:ineffective (:coverage results))
+                       (when (= 0 (:transfers (:snapshots results)))
+                         ["snapshot transfers (no node installed a snapshot)"])
                        (scenarios/untested test requested ops))
           partitioned? (and (tested :partition) (not-any? #{"partition"} idle))]
       [["not tested" (str (str/join (map #(str % "; ") gaps))

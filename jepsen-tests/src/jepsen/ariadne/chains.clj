@@ -3,7 +3,8 @@
   and converts it for the checker."
   (:require [clojure.edn :as edn]
             [clojure.java.io :as io]
-            [jepsen.ariadne.database :as database])
+            [jepsen.ariadne.database :as database]
+            [jepsen.ariadne.timeouts :as timeouts])
   (:import (ariadne.checker.history OpId)
            (ariadne.checker.checks NodeChain NodeChain$ChainEntry)
            (ariadne.client AriadneClient Outcome$Ok)
@@ -66,6 +67,17 @@
               (seq more)         (recur blocks failed)
               ;; The node did not answer, or it lacks the lowest blocks.
               (< failed retries) (recur blocks (inc failed)))))))
+
+(def ^:private copy-polls "A tenth of a second apart." (timeouts/scaled 100))
+
+(defn read-history
+  "The whole chain of a node that archives its log, or nil. A node that has installed a snapshot
+  copies the skipped blocks in the background, so this waits for up to ten seconds."
+  [cluster node]
+  (loop [polls copy-polls]
+    (when-let [history (get (status cluster node 3000) "history")]
+      (cond (re-matches #"1-\d+" history) (read-chain cluster node 1 5)
+            (pos? polls)                  (do (Thread/sleep 100) (recur (dec polls)))))))
 
 (defn file-name
   "`ariadne check` takes a chain.edn for the whole chain."

@@ -94,7 +94,8 @@
         workload ((workloads workload) (assoc opts :cluster cluster, :prefix prefix))
         paced    (assoc opts :faults faults, :seen seen)
         nemesis  (nemesis/package
-                   (assoc (select-keys paced [:seen :faults :nodes :pace :quorum-loss])
+                   (assoc (select-keys paced [:seen :faults :default-faults? :nodes :pace
+                                              :quorum-loss])
                           :db db, :cluster cluster, :interval (:nemesis-interval opts)))]
     (merge tests/noop-test
            opts

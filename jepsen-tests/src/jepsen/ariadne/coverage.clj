@@ -168,7 +168,7 @@
   "A step may crash a quorum, and restart it at once. The aftermath of a step's crash therefore
   begins with the next of the successful calls `ok`."
   [ok {:keys [kind op end] :as fault}]
-  (if (and (:step op) (#{:kill :power} kind))
+  (if (and (:step op) (#{:kill :restart :power} kind))
     (let [recovered (some (fn [[call done]] (when (< end (:time call)) (:time done))) ok)]
       (assoc fault :end (+ (or recovered end) aftermath-nanos)))
     fault))

@@ -65,7 +65,7 @@
 (defn- format! [config]
   (c/su (c/exec :sudo :-u :ariadne program :format :--config config)))
 
-(defn- signal!
+(defn signal!
   "Sends a signal to the main process only. Containers on one host may share a control group, and
   a signal to the whole group would hit all of them."
   [signal]

@@ -31,9 +31,16 @@
   [test id]
   (str (node-directory test) "/data" (when id (str "-" id))))
 
+(defn log-mode
+  "What a node does with its log below a snapshot. With an archive, a node that lags needs a
+  snapshot, and the checker still gets the whole chain. A corruption needs a long segment, so that
+  it misses the last record."
+  [{:keys [short-log faults]}]
+  (cond short-log "drop", (:damage faults) "keep", :else "archive"))
+
 (defn test-config
   "Makes the config of the test from the deployed one. `id` is nil for a first member."
-  [deployed {:keys [nodes snapshot-blocks short-log] :as test} id]
+  [deployed {:keys [nodes snapshot-blocks] :as test} id]
   (let [deployed-properties (database/properties deployed)
         line (fn [k v] (str k "=" v "\n"))]
     ;; The name makes each of the two clusters reject the clients of the other.
@@ -43,9 +50,8 @@
                           :when (deployed-properties key)]
                       (line key (deployed-properties key))))
          (line "data" (data-directory test id))
-         ;; Only a whole chain shows that no acknowledged write is missing from it.
-         (line "log" (if short-log "drop" "keep"))
-         (when short-log (line "log.limits" "small"))
+         (line "log" (log-mode test))
+         (when (not= "keep" (log-mode test)) (line "log.limits" "small"))
          (line "snapshot.blocks" snapshot-blocks)
          (when id (line "id" id))
          (apply str (for [node nodes
@@ -101,7 +107,8 @@
   [unit signal]
   (str "shown=$(systemctl show -p MainPID -p InvocationID " unit ") || exit; eval \"$shown\"; "
        "[ \"$MainPID\" != 0 ] || exit 0; "
-       (when (= "KILL" signal) (str "echo kill $InvocationID >> " exits-file "; "))
+       (when (#{"KILL" "TERM"} signal)
+         (str "echo " (str/lower-case signal) " $InvocationID >> " exits-file "; "))
        "why=$(kill -s " signal " $MainPID 2>&1) || [ ! -e /proc/$MainPID ]"
        " || { echo \"SIG" signal " was not sent: $why\" >&2; exit 1; }"))
 
@@ -110,7 +117,7 @@
   exit of a killed process, because systemd ignores a start while it considers the unit active."
   [unit]
   (str "for try in $(seq 500); do eval \"$(systemctl show -p MainPID -p InvocationID " unit ")\"; "
-       "[ \"$MainPID\" != 0 ] && grep -qsx \"kill $InvocationID\" " exits-file " || break; "
-       "sleep 0.02; done; "
+       "[ \"$MainPID\" != 0 ] && grep -qsxE \"(kill|term) $InvocationID\" " exits-file
+       " || break; sleep 0.02; done; "
        "for try in 1 2 3; do systemctl start " unit " 2>/dev/null && echo started && exit 0; "
        "sleep 1; done; echo did-not-start"))

@@ -65,6 +65,16 @@
   []
   (parse-long (first (ask! "cut" "ALL" 0))))
 
+(defn replacements
+  "How many calls so far were to rename, shorten or delete a file."
+  []
+  (parse-long (first (ask! "replacements"))))
+
+(defn arm!
+  "Sets whether the disk fails in the next such call. It then answers none until `lose-unsynced!`."
+  [armed?]
+  (ask! "cut-at-replacement" armed?))
+
 (defn slow!
   "Makes each fsync take this long; 0 ends that."
   [millis]

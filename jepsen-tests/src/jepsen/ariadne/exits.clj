@@ -2,9 +2,9 @@
   "Compares the exits of the nodes' processes with the faults. Needs no Jepsen.
 
   On each machine, systemd appends a line to a journal whenever the node's process has ended, and
-  the suite appends one before it kills a process. The last operation of a test has the :exits, each
+  the suite appends one before SIGKILL or SIGTERM. The last operation of a test has the :exits, each
   {:node :time :status :killed?}. :status is an exit code or the name of a signal, and :killed? says
-  that the suite killed that very process."
+  that the suite sent that signal to that very process."
   (:require
    [clojure.string :as str]
    [jepsen.ariadne.coverage :as coverage]
@@ -16,14 +16,15 @@
   `uptime` is in seconds, and was read between the history's times `sent` and `received`. So an
   exit's :time may be too late by its :error."
   [node journal uptime sent received]
-  (let [killed (set (map second (re-seq #"(?m)^kill (\w+)$" journal)))]
-    (vec (for [[_ process at status] (re-seq #"(?m)^exit (\w+) ([\d.]+) ?(\S*)$" journal)]
+  (let [lines (set (str/split-lines journal))]
+    (vec (for [[_ process at code] (re-seq #"(?m)^exit (\w+) ([\d.]+) ?(\S*)$" journal)
+               ;; A JVM handles SIGTERM, and then exits with 143.
+               :let [status (case code "143" "TERM", "" "unknown" (or (parse-long code) code))]]
            {:node    node
             :time    (- received (Math/round (* 1e9 (- uptime (parse-double at)))))
             :error   (- received sent)
-            ;; A JVM handles SIGTERM, and then exits with 143.
-            :status  (case status "143" "TERM", "" "unknown" (or (parse-long status) status))
-            :killed? (and (= "KILL" status) (contains? killed process))}))))
+            :status  status
+            :killed? (contains? lines (str (str/lower-case (str status)) " " process))}))))
 
 (def ^:private tick-nanos "The resolution of the uptime." 10000000)
 (def ^:private lag-nanos "systemd writes the line after the exit." (timeouts/scaled 500000000))

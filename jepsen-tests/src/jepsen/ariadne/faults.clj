@@ -115,6 +115,22 @@
           :measured  #(when (effects/killed? %)
                         (str "died and lost " (:lost-bytes %) " unsynced bytes")))
 
+   (assoc (signal effects/killed? "exited")
+          :kind      :restart
+          :package   'jepsen.ariadne.nemesis/restart-package
+          :starts    #{:terminate}
+          :stop      :restart
+          :color     "#D9B38C"
+          :no-effect {:restart "no process exited after SIGTERM"})
+
+   {:kind      :transfer
+    :package   'jepsen.ariadne.members/transfer-package
+    :starts    #{:hand-over}
+    :color     "#E6B3DC"
+    :no-effect {:transfer "no node campaigned when it was asked to"}
+    :nodes     #(filter string? [(:value %)])
+    :measured  #(when (:campaigns? %) "campaigned")}
+
    {:kind      :disk
     :package   'jepsen.ariadne.power/slow-disk-package
     :starts    #{:slow-disk}

@@ -31,6 +31,13 @@
           (vector? value) value
           :else [value])))
 
+(def first-large-value "Registers store numbers from this one on with padding." 1000000)
+(def ^:private padding (apply str (repeat 4096 " ")))
+
+(defn- encode-register [value]
+  (cond-> (encode value)
+    (and (integer? value) (<= first-large-value value)) (str padding)))
+
 (defn register
   "read, write and cas on [key value]. `seen` is an atom with the last known value of each key;
   the generator uses it for the next cas."
@@ -44,11 +51,12 @@
                (outcome/read-completion
                  op reply
                  (when (= :ok (:outcome reply)) (pair (remember (decode (:value reply)))))))
-      :write (let [reply (database/write-key db key (encode v))]
+      :write (let [reply (database/write-key db key (encode-register v))]
                (when (= :ok (:outcome reply)) (remember v))
                (outcome/write-completion op reply))
       :cas   (let [[expected new] v
-                   reply (database/cas-key db key (some-> expected encode) (encode new))]
+                   reply (database/cas-key db key (some-> expected encode-register)
+                                           (encode-register new))]
                (case (:outcome reply)
                  :ok       (remember new)
                  :mismatch (remember (decode (:value reply)))

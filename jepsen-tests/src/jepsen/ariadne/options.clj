@@ -59,14 +59,14 @@
          (:quorum-loss defaults) ".")
     :parse-fn parse-long
     :validate [#(and % (<= 0 % 100)) "Must be an integer from 0 to 100"]]
-   [nil "--short-log" "Drop the log below snapshots, so that a lagging node must fetch a snapshot."]
+   [nil "--short-log" "Drop the log below snapshots, instead of archiving it."]
    [nil "--ops-per-key NUMBER" "Operations per key before the test moves to a new key."
     :default  120
     :parse-fn parse-long
     :validate [#(and % (pos? %)) "Must be a positive integer"]]
    [nil "--brief-sessions" "Use a new client and session for each operation."]
    [nil "--snapshot-blocks NUMBER" "Number of blocks between a node's snapshots."
-    :default  200
+    :default  50
     :parse-fn parse-long
     :validate [#(and % (pos? %)) "Must be a positive integer"]]
    ["-r" "--rate HZ" (str "Total operations per second, across all clients. Default: "
@@ -100,7 +100,7 @@
            :parse-fn faults
            :validate [#(every? nemesis/faults %) (cli/one-of (conj nemesis/faults :none :all))]]
     default (conj :default (with-meta (set default) {::default? true})
-                  :default-desc (str (str/join "," (map name default)) ",power,disk"))))
+                  :default-desc "all but packet,damage")))
 
 (defn workload-option [names default]
   (cond-> ["-w" "--workload NAME" (str/join ", " (sort (map name names)))
@@ -176,7 +176,8 @@
          options
          {:open-ended?   (nil? time-limit)
           :fixed-rate?   (some? rate)
-          :named-faults? (and (some? nemesis) (not (::default? (meta nemesis))))}))
+          :named-faults? (and (some? nemesis) (not (::default? (meta nemesis))))
+          :default-faults? (boolean (::default? (meta nemesis)))}))
 
 (defn- unused-option
   "The name of an option that the user gave, and that only faults at random times obey."

@@ -18,7 +18,8 @@
   (:import
    (ariadne.faults.kinds FaultLimits NemesisChoice)
    (ariadne.faults.schedule FaultTiming)
-   (ariadne.faults.steps ClassicPace FailoverMoves FailoverStep LoadMix PaceSettings StepPlayer TestLength)
+   (ariadne.faults.steps ClassicPace FailoverMoves FailoverStep LabAbility LoadMix PaceSettings
+                         StepPlayer TestLength)
    (java.util Optional)
    (java.util.function LongBinaryOperator)))
 
@@ -40,12 +41,13 @@
 
 (defn random-faults
   "The kinds that a test injects at random times. At the classic pace they follow the scenarios, if
-  failovers can't have them all."
-  [{:keys [faults] :as opts}]
-  (case (chosen opts)
-    :standard faults
-    :failover (set (remove steps/lab-names faults))
-    :classic  (if (every? steps/lab-names faults) #{} faults)))
+  failovers can't have them all, unless they are the :default-faults?."
+  [{:keys [faults default-faults?] :as opts}]
+  (let [others (set (remove (apply dissoc steps/lab-names steps/procedures) faults))]
+    (case (chosen opts)
+      :standard faults
+      :failover others
+      :classic  (if (or default-faults? (empty? others)) #{} faults))))
 
 (def ^:private no-delay (reify LongBinaryOperator (applyAsLong [_ _ _] 0)))
 
@@ -66,7 +68,8 @@
 ;; Events
 
 (defn- enqueue [{:keys [^StepPlayer player active steps clock?] :as pace} ^FailoverStep step]
-  (let [after (cond-> (steps/state step) clock? steps/suspended)
+  (let [after (cond-> (assoc (steps/state step) :watched (vec (.watchedNodes player)))
+                clock? steps/suspended)
         scenario (.orElse (.scenario player) nil)
         labels (cond-> {:step (inc steps)} scenario (assoc :scenario scenario))]
     (assoc pace
@@ -83,14 +86,20 @@
       (.onLeader player leader))
     (cond-> (assoc pace :reported latest) alarms (update :alarm-millis #(or % now)))))
 
+(defn- replaced?
+  "Whether the step still waits for the replacement of a file, and the nemesis has seen one."
+  [{:keys [^StepPlayer player reported steps]}]
+  (and (= steps (:replaced-in-step reported)) (seq (.watchedNodes player))))
+
 (defn- advance!
-  "Tells the player when its step is in effect, and asks it for the next. The :random faults begin
-  once no scenario is left."
+  "Tells the player when its step is in effect or a file was replaced, and asks it for the next
+  step. The :random faults begin once no scenario is left."
   [{:keys [^StepPlayer player ^ClassicPace source queue running? changing? random now] :as pace}]
   (cond (or (nil? player) running?) pace
         (and changing? (every? :after-step? queue))
         (do (.began player now) (recur (assoc pace :changing? false)))
         (seq queue) pace
+        (replaced? pace) (do (.onReplacement player now) (recur pace))
         (and random (not (.isPlaying source)))
         (-> pace (update :inner gen/any random) (assoc :random nil))
         :else (if-let [step (.orElse (.poll player now) nil)] (enqueue pace step) pace)))
@@ -184,7 +193,7 @@
   (let [limit-millis (quot (* time-limit 1000000000) nanos-per-milli)
         length (TestLength. limit-millis (boolean open-ended?))
         settings (PaceSettings. (rand/long) (limits faults nodes) FaultTiming/STANDARD (vec nodes)
-                                length false #{})
+                                length false #{LabAbility/SEES_FILES})
         source (scenario-source opts settings)
         follows? (and (instance? ClassicPace source) (seq (random-faults opts)))]
     (map->Workload

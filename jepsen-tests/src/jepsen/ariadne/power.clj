@@ -1,6 +1,7 @@
 (ns jepsen.ariadne.power
-  "Power cuts and slow fsyncs, on the disk of jepsen.ariadne.disk."
+  "Power cuts, slow fsyncs and the watch for replaced files, on the disk of jepsen.ariadne.disk."
   (:require
+   [jepsen.ariadne.chains :as chains]
    [jepsen.ariadne.disk :as disk]
    [jepsen.ariadne.effects :as effects]
    [jepsen.ariadne.nemesis :as ariadne]
@@ -17,26 +18,61 @@
             killed
             (c/on-nodes test dead (fn [_ _] (disk/lose-unsynced!))))))
 
-;; processes: the nemesis that kills and starts nodes.
-(defrecord PowerNemesis [processes]
+(def ^:private watch-millis 20)
+
+(defn- needs-snapshot?
+  "Whether a node's next block is no longer in the log of its peer."
+  [cluster node peer]
+  (let [height #(some-> (chains/status cluster %1) (get %2) parse-long)
+        [decided log-start] [(height node "decided") (height peer "log-start")]]
+    (and decided log-start (< (inc decided) log-start))))
+
+(defn- watch!
+  "Polls the disks of an operation's nodes in the background, for as long as the atom `watching` has
+  its :step. That step becomes :replaced-in-step of the atom `seen` once one of them has replaced a
+  file, and all :isolated nodes need a snapshot: a file may also belong to an earlier snapshot."
+  [cluster test {nodes :value, :keys [step isolated]} watching seen]
+  (reset! watching step)
+  (let [counts #(c/on-nodes test nodes (fn [_ _] (disk/replacements)))
+        behind? (fn [node] (some #(or (= node %) (needs-snapshot? @cluster node %)) nodes))]
+    (when-let [before (not-empty (counts))]
+      (future (loop []
+                (when (= step @watching)
+                  (if (and (not= before (counts)) (every? behind? isolated))
+                    (swap! seen update :replaced-in-step (fnil max 0) step)
+                    (do (Thread/sleep (long watch-millis)) (recur)))))))))
+
+;; processes: the nemesis that kills and starts nodes. armed: an atom with a set of nodes.
+(defrecord PowerNemesis [processes cluster armed watching seen]
   nemesis/Reflection
-  (fs [_] #{:cut-power :restore-power})
+  (fs [_] #{:cut-power :restore-power :arm-power-cut :watch-files})
 
   nemesis/Nemesis
   (setup! [this _] this)
-  (invoke! [_ test {:keys [f] :as op}]
+  (invoke! [_ test {:keys [f value awaited] :as op}]
     (let [as #(assoc (nemesis/invoke! processes test (assoc op :f %)) :f f)]
       (case f
-        :cut-power     (lose-unsynced! test (as :kill))
-        :restore-power (as :start))))
-  (teardown! [_ _]))
+        :watch-files   (do (watch! cluster test op watching seen) op)
+        :arm-power-cut (do (swap! armed into value)
+                           (c/on-nodes test value (fn [_ _] (disk/arm! true)))
+                           op)
+        :cut-power     (do (when-let [nodes (seq (first (reset-vals! armed #{})))]
+                             (c/on-nodes test nodes (fn [_ _] (disk/arm! false))))
+                           (lose-unsynced! test (as :kill)))
+        :restore-power (let [done (as :start)]
+                         (run! #(ariadne/await-answer @cluster %) awaited)
+                         done))))
+  (teardown! [_ _] (reset! watching nil)))
 
-(defn package [opts]
-  (let [stop {:type :info, :f :restore-power, :value :all}]
-    {:nemesis         (->PowerNemesis (ariadne/process-nemesis opts))
+(defn package [{:keys [cluster seen] :as opts}]
+  (let [stop {:type :info, :f :restore-power, :value :all}
+        armed (atom #{})
+        ;; The workload may end while a disk is armed, or has already failed.
+        last-cut #(when (seq @armed) {:type :info, :f :cut-power, :value (vec @armed), :step 0})]
+    {:nemesis         (->PowerNemesis (ariadne/process-nemesis opts) cluster armed (atom nil) seen)
      :kinds           {:power {:variants (ariadne/process-variants opts :cut-power)
                                :stop     (constantly stop)}}
-     :final-generator stop}))
+     :final-generator [(gen/once last-cut) stop]}))
 
 ;; A fault has an effect only once an fsync meets it, so the operation that ends it confirms it.
 ;; slow: an atom with the :change of each slow node, and its :count of delayed fsyncs before that.

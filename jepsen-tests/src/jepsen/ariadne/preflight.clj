@@ -10,6 +10,7 @@
             [jepsen.ariadne.net :as net]
             [jepsen.ariadne.pace :as pace]
             [jepsen.ariadne.remote :as remote]
+            [jepsen.ariadne.steps :as steps]
             [jepsen.control :as c]
             [jepsen.util :as util]))
 
@@ -75,12 +76,14 @@
                  " packet from --nemesis")))))
 
 (defn wanted-faults
-  "Without --nemesis, the steps of a pace also have power cuts and slow fsyncs."
+  "Without --nemesis, a test also has all other kinds that the steps of its pace can inject."
   [{:keys [nemesis named-faults?] :as options}]
   (cond-> nemesis
-    (and nemesis (not named-faults?)
-         (not= :standard (pace/chosen (assoc options :faults nemesis))))
-    (into disk-faults)))
+    (and nemesis (not named-faults?))
+    (into (case (pace/chosen (assoc options :faults nemesis))
+            :classic  (into disk-faults steps/procedures)
+            :failover disk-faults
+            :standard nil))))
 
 (defn possible-faults
   "Removes the kinds that one of the `inspected` machines can't have."

@@ -42,8 +42,11 @@
                          (gen/process-limit (+ (count nodes) max-crashes-per-key)))))
      :loads     {:reads  #(assoc % :f :read, :hasty? true
                                  :value (independent/tuple (key (:value %)) nil))
+                 ;; Large values fill the log, so that an isolated node falls behind a snapshot.
                  :writes #(assoc % :f :write
-                                 :value (independent/tuple (key (:value %)) (swap! values inc)))}
+                                 :value (independent/tuple
+                                          (key (:value %))
+                                          (+ operations/first-large-value (swap! values inc))))}
      :last-reads #(for [k (sort @used-keys)] {:f :read, :value (independent/tuple k nil)})
      :checker   {:knossos (independent/checker
                             (checker/compose

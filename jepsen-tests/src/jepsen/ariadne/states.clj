@@ -31,7 +31,7 @@
 (defn- killing-fault
   "The suite also kills a node to cut its power, to corrupt it or to replace it."
   [windows {:keys [node time error]}]
-  (last (filter #(and (#{:kill :power :damage :membership} (:kind %))
+  (last (filter #(and (#{:kill :restart :power :damage :membership} (:kind %))
                       (<= (:requested %) (+ time (or error 0)))
                       (some #{node} (brief/lanes %)))
                 windows)))

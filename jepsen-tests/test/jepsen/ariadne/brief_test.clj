@@ -191,13 +191,22 @@
         with-power (after (cut {"n3" #{"n1"}} 0) [:cut-power {"n1" :killed}])
         simulation "../ariadne sim --seeds 2000, for rare interleavings"
         passed {:valid? true, :coverage {:by-fault {:partition {}}}}]
-    (is (= [["not tested" "--nemesis clock,damage,disk,kill,membership,packet,power; I/O errors"]
+    (is (= [["not tested" (str "--nemesis clock,damage,disk,kill,membership,packet,power,restart,"
+                               "transfer; I/O errors")]
             ["next" (str "../ariadne test, for fsync bugs; " simulation)]]
            (brief/limits {:pace :classic} ops passed)))
     (is (= ["next" simulation] (last (brief/limits {:pace :classic} with-power passed))))
     (is (= ["next" (str "the command without --pace, for the classic scenarios; " simulation)]
            (last (brief/limits {:pace :standard, :nodes ["n1" "n2" "n3"]} with-power passed))))
     (is (nil? (brief/limits {} ops {:valid? :unknown})))))
+
+(deftest a-pass-says-if-no-snapshot-was-transferred
+  (are [listed? snapshots]
+       (= listed? (->> (brief/limits {} (after) {:valid? true, :snapshots snapshots})
+                       first second (re-find #"^snapshot transfers") some?))
+    true  {:transfers 0}
+    false {:transfers 1}
+    false {}))
 
 (deftest a-fault-under-which-nothing-succeeded-was-not-tested
   (let [none {:ok 0, :ok-per-fault [0]}

@@ -1,7 +1,7 @@
 (ns ^:plain jepsen.ariadne.deployment-test
   (:require [clojure.string :as str]
             [clojure.java.shell :refer [sh]]
-            [clojure.test :refer [deftest is testing]]
+            [clojure.test :refer [are deftest is testing]]
             [jepsen.ariadne.database :as database]
             [jepsen.ariadne.deployment :as deployment]))
 
@@ -13,11 +13,13 @@
 
 (def options {:nodes ["n1" "n2" "n3"], :snapshot-blocks 50})
 
-(deftest a-short-log-is-dropped-early
-  (is (= {"log" "drop", "log.limits" "small"}
-         (-> (deployment/test-config deployed (assoc options :short-log true) nil)
-             database/properties
-             (select-keys ["log" "log.limits"])))))
+(deftest the-log-is-short-unless-it-may-be-corrupted
+  (are [log more] (= log (-> (deployment/test-config deployed (merge options more) nil)
+                             database/properties
+                             (map ["log" "log.limits"])))
+    ["archive" "small"] {:faults #{:kill}}
+    ["drop" "small"]    {:short-log true}
+    ["keep" nil]        {:faults #{:damage}}))
 
 (deftest a-test-is-insecure-only-if-the-deployment-is
   (is (str/includes? (deployment/test-config (str deployed "insecure=yes\n") options nil)
@@ -34,7 +36,8 @@
 (deftest a-test-has-its-own-cluster
   (let [own #(database/properties (deployment/test-config deployed options %))]
     (is (= {"cluster" "jepsen", "node" "n2", "listen" "10.0.0.2:7001", "admin" "10.0.0.2:7101"
-            "data" "/var/lib/ariadne/jepsen/data", "log" "keep", "snapshot.blocks" "50"
+            "data" "/var/lib/ariadne/jepsen/data", "log" "archive", "log.limits" "small"
+            "snapshot.blocks" "50"
             "member.n1" "10.0.0.1:7001", "member.n2" "10.0.0.2:7001", "member.n3" "10.0.0.3:7001"}
            (own nil)))
     (testing "on the lab's disk"
@@ -89,7 +92,8 @@
 (deftest only-the-kill-of-a-running-process-is-recorded
   (let [file (java.io.File/createTempFile "exits" "")]
     (try
-      (doseq [[signal pid journal] [["KILL" 7 "kill abc\n"] ["KILL" 0 ""] ["STOP" 7 ""]]]
+      (doseq [[signal pid journal] [["KILL" 7 "kill abc\n"] ["KILL" 0 ""] ["STOP" 7 ""]
+                                    ["TERM" 7 "term abc\n"]]]
         (spit file "")
         (with-redefs [deployment/exits-file (str file)]
           (signalled signal pid "true"))
@@ -103,7 +107,7 @@
                      "systemctl() { if [ $1 = show ]; then echo MainPID=$pid InvocationID=abc; "
                      "else echo $1 with $pid; fi; }; ")]
     (try
-      (doseq [[journal pid] [["kill abc\n" 0] ["kill earlier\n" 7]]]
+      (doseq [[journal pid] [["kill abc\n" 0] ["term abc\n" 0] ["kill earlier\n" 7]]]
         (spit file journal)
         (with-redefs [deployment/exits-file (str file)]
           (is (= (str "start with " pid "\nstarted\n")

@@ -13,6 +13,15 @@
                                      "kill c3\nexit c3 99.00 3\nexit d4 99.25 143\nexit e5 99.50\n")
                            100.0 9000000000 10000000000)))))
 
+(deftest a-clean-stop-explains-only-an-exit-by-sigterm
+  (are [explained? exit]
+       (= explained? (:killed? (first (exits/parse "n1" (str "term a1\nexit " exit "\n") 2.0 0 0))))
+    true  "a1 1.00 143"
+    true  "a1 1.00 TERM"
+    false "a1 1.00 255"
+    false "a1 1.00 KILL"
+    false "b2 1.00 143"))
+
 (defn- verdict
   "The history has an entry every 10 s, from 10 s on."
   [calls [node seconds status killed?]]

@@ -1,5 +1,5 @@
 (ns jepsen.ariadne.members-test
-  (:require [clojure.test :refer [deftest is testing]]
+  (:require [clojure.test :refer [are deftest is testing]]
             [jepsen.ariadne.db :as db]
             [jepsen.ariadne.members :as members]
             [jepsen.control :as c]
@@ -57,6 +57,28 @@
           (is (:not-done (invoke operator :restore-members)))
           (is (= #{1}
                  (:confirmed-changes (nemesis/invoke! operator {} {:f :restore-members})))))))))
+
+(deftest a-step-waits-for-its-change-but-not-for-a-removal-that-is-refused
+  (operator
+    (fn [operator requested finish]
+      (let [step #(:observed? (nemesis/invoke! operator {} {:f %, :value "n2", :step 1}))]
+        (is (false? (with-redefs [members/removal-millis 10] (step :remove-member))))
+        (deliver @finish true)
+        (is (true? (step :add-member)))
+        (is (true? (step :remove-member)))
+        (invoke operator :restore-members)
+        (is (= (take 4 (cycle [[:remove-member "n2"] [:add-member "n2"]])) @requested))))))
+
+(deftest the-leadership-goes-to-the-next-node-that-answers
+  (are [result state value]
+       (= result (with-redefs [members/nominate! (fn [_ node] (= "n1" node))]
+                   (-> (members/->Transferrer nil (atom {}) (constantly (assoc state :nodes nodes)))
+                       (nemesis/invoke! {} {:f :hand-over, :value value})
+                       ((juxt :value (comp keys :effect) :observed?)))))
+    ["n2" ["n1"] true]  {:up #{"n1" "n2"}}                 "n2"
+    ["n2" ["n3"] false] {:up (set nodes), :leaders ["n2"]} nil
+    [:not-now nil nil]  {:up (set nodes)}                  nil
+    [:not-now nil nil]  {:up #{"n2"}}                      "n2"))
 
 (deftest a-new-directory-is-formatted-before-the-config-names-it
   (let [steps (atom [])

@@ -1,5 +1,6 @@
 (ns jepsen.ariadne.nemesis-test
   (:require [clojure.test :refer [are deftest is testing]]
+            [jepsen.ariadne.chains :as chains]
             [jepsen.ariadne.db :as db]
             [jepsen.ariadne.disk :as disk]
             [jepsen.ariadne.nemesis :as nemesis]
@@ -17,11 +18,11 @@
 
 (def nodes ["n1" "n2" "n3" "n4" "n5"])
 
-(defn- package [faults & [pace]]
+(defn- package [faults & [pace default-faults?]]
   (let [cluster (atom {})]
     (nemesis/package {:db (db/ariadne cluster {:faults faults}), :cluster cluster
                       :faults faults, :interval 1, :quorum-loss 10, :nodes nodes
-                      :pace (or pace :standard)})))
+                      :pace (or pace :standard), :default-faults? default-faults?})))
 
 (defn- simulated
   "The first n operations of a generator. `complete` may change their completions."
@@ -42,6 +43,8 @@
    :pause     #{:pause :resume}
    :packet    #{:start-packet :stop-packet}
    :power     #{:cut-power :restore-power}
+   :restart   #{:terminate :restart}
+   :transfer  #{:hand-over}
    :disk      #{:slow-disk :fast-disk}
    :damage    #{:damage}
    :clock     #{:check-clock-offsets :bump-clock :strobe-clock :drift-clock :reset-clock}
@@ -60,8 +63,8 @@
     (is (every? known (map :f (simulated 20 final-generator))))))
 
 (deftest at-the-end-all-faults-are-healed-and-the-nodes-settle
-  (is (= [:stop-partition :resume :start :restore-power :fast-disk :stop-packet :reset-clock
-          :restore-members :settle]
+  (is (= [:stop-partition :resume :start :restore-power :restart :fast-disk :stop-packet
+          :reset-clock :restore-members :settle]
          (map :f (simulated 20 (:final-generator (package nemesis/faults))))))
   (is (= [:settle] (map :f (simulated 20 (:final-generator (package #{})))))))
 
@@ -96,6 +99,12 @@
     #{}                                         #{:partition :kill}   :classic
     #{:damage}                                  #{:partition :damage} :failover
     #{:damage :start-partition :stop-partition} #{:partition :damage} :classic))
+
+(deftest procedures-happen-at-random-times-only-if-they-are-named
+  (let [faults #{:partition :restart :transfer :membership}
+        fs #(set (map :f (simulated 200 (:generator (package faults :classic %)))))]
+    (is (= #{} (fs true)))
+    (is (= (reduce into #{} (map fs-of faults)) (fs false)))))
 
 (deftest most-faults-must-leave-a-quorum
   (let [ops (simulated 600 (:generator (package #{:kill})))
@@ -170,15 +179,72 @@
                     (invoke! [_ _ op]
                       (assoc op :effect {"n1" {:before "S"}, "n2" {:before "S", :after "S"}})))
         done (with-redefs [c/on-nodes (fn [_ nodes _] (zipmap nodes (repeat 512)))]
-               (n/invoke! (power/->PowerNemesis processes) {} {:f :cut-power}))]
+               (n/invoke! (power/->PowerNemesis processes nil (atom #{}) nil nil) {}
+                          {:f :cut-power}))]
     (is (= :cut-power (:f done)))
     (is (= {"n1" 512, "n2" nil} (update-vals (:effect done) :lost-bytes)))))
+
+(defn- on-nodes [test nodes f] (into {} (map (juxt identity #(f test %))) nodes))
+
+(deftest a-disk-that-is-still-armed-at-the-end-is-disarmed-and-loses-power
+  (let [calls (atom [])
+        {:keys [nemesis final-generator]} (power/package {})
+        nemesis (assoc nemesis :processes (reify n/Nemesis (invoke! [_ _ op] op)))]
+    (with-redefs [c/on-nodes on-nodes, disk/arm! #(swap! calls conj %)]
+      (n/invoke! nemesis {} {:f :arm-power-cut, :value ["n2"]})
+      (let [ops (simulated 5 final-generator #(n/invoke! nemesis {} %))]
+        (is (= [[:cut-power ["n2"]] [:restore-power :all]] (map (juxt :f :value) ops)))
+        (is (= [true false] @calls))))))
+
+(deftest only-a-replacement-after-the-start-of-a-watch-counts
+  (let [counts (atom [7 7 7 8])
+        seen (atom {})]
+    (with-redefs [c/on-nodes on-nodes
+                  disk/replacements #(ffirst (swap-vals! counts rest))]
+      @(#'power/watch! nil {} {:value ["n1"], :step 4} (atom nil) seen))
+    (is (= {:replaced-in-step 4} @seen))
+    (is (empty? @counts))))
+
+(deftest a-watch-lasts-until-an-isolated-node-needs-a-snapshot
+  (let [replacements (atom 0)
+        log-starts (atom ["1" "41" "42"])
+        seen (atom {})]
+    (with-redefs [c/on-nodes on-nodes
+                  disk/replacements #(swap! replacements inc)
+                  chains/status (fn [_ node]
+                                  (case node
+                                    "n1" {"log-start" (ffirst (swap-vals! log-starts rest))}
+                                    "n3" {"decided" "40"}))]
+      @(#'power/watch! (atom nil) {} {:value ["n1"], :step 4, :isolated ["n3"]} (atom nil) seen))
+    (is (= {:replaced-in-step 4} @seen))
+    (is (empty? @log-starts))))
+
+(deftest a-node-that-ignores-sigterm-is-killed-and-a-paused-one-is-spared
+  (doseq [[after signals] [["Z" ["TERM"]] ["S" ["TERM" "KILL"]]]
+          :let [sent (atom [])
+                state {:nodes nodes, :up #{"n1"}, :leaders ["n1" "n2"]}
+                restarter (nemesis/->Restarter (db/ariadne nil {}) nil (constantly state))]]
+    (with-redefs [c/on-nodes on-nodes
+                  nemesis/shutdown-millis 10
+                  db/signal! #(swap! sent conj %)
+                  db/process (fn ([] {:pid "7", :state "S"}) ([_] {:state after}))]
+      (let [done (n/invoke! restarter {:nodes nodes} {:f :terminate, :value :primaries})]
+        (is (= [{"n1" :terminated} (= "Z" after)] ((juxt :value :observed?) done)))
+        (is (= signals @sent))))))
+
+(deftest the-chain-is-read-from-its-first-block-once-the-node-has-copied-it
+  (let [histories (atom ["400-900" "1-100,400-900" "1-900"])]
+    (with-redefs [chains/status (fn [& _] {"history" (ffirst (swap-vals! histories rest))})
+                  chains/read-chain (fn [_ _ from _] [from (count @histories)])]
+      (is (= [1 0] (chains/read-history nil "n1")))
+      (testing "but not if the node is down"
+        (is (nil? (chains/read-history nil "n1")))))))
 
 (deftest a-slow-disk-counts-only-if-it-has-delayed-an-fsync
   (doseq [fsyncs [0 1]
           :let [delayed (atom 7)
                 disks (power/->SlowDisks (atom {}))]]
-    (with-redefs [c/on-nodes (fn [test nodes f] (into {} (map (juxt identity #(f test %))) nodes))
+    (with-redefs [c/on-nodes on-nodes
                   disk/slow! (constantly nil)
                   disk/delayed-fsyncs #(deref delayed)]
       (let [{:keys [change]} (n/invoke! disks {} {:f :slow-disk, :value {"n1" 150}, :index 3})]

@@ -28,6 +28,14 @@
         (is (= [:fail 6 nil [3 0]] ((juxt :type :seen :error :position) op)))))
     (is (= "6" (memory/value db "r7")))))
 
+(deftest a-large-value-is-a-number-in-the-history
+  (let [db (memory/database), large operations/first-large-value]
+    (register db :write [7 large])
+    (is (< 4096 (count (memory/value db "r7"))))
+    (is (= [7 large] (:value (register db :read [7 nil]))))
+    (is (= large (:seen (register db :cas [7 [5 6]]))))
+    (is (= :ok (:type (register db :cas [7 [large 6]]))))))
+
 (deftest the-value-of-a-register-is-a-map-entry
   (is (instance? clojure.lang.MapEntry
                  (:value (register (memory/database) :read [7 nil])))))

@@ -104,7 +104,8 @@
 (deftest faults
   (is (= #{:partition :clock} (options/faults "partition,clock")))
   (is (= #{} (options/faults "none")))
-  (is (= #{:partition :kill :pause :power :disk :clock :membership :packet :damage}
+  (is (= #{:partition :kill :pause :power :disk :clock :membership :packet :damage :restart
+           :transfer}
          (options/faults "all"))))
 
 (deftest the-failover-pace-needs-a-minority-to-cut-off

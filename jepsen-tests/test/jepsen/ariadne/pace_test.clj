@@ -9,7 +9,8 @@
    [jepsen.random :as rand]))
 
 (def ^:private nodes ["n1" "n2" "n3" "n4" "n5"])
-(def ^:private all-faults #{:partition :kill :pause :clock :power :disk})
+(def ^:private all-faults
+  #{:partition :kill :pause :clock :power :disk :restart :transfer :membership})
 
 (defn- seconds [nanos] (/ nanos 1e9))
 
@@ -31,14 +32,16 @@
     {"id" (subs leader 1), "promised" ballot, "leads" (if won? ballot "0.0.0")}))
 
 (defn- complete
-  "The nemesis skips the first :skips clock jumps. A write takes :write-nanos."
-  [cluster seen {:keys [f value process time] :as op}]
+  "The nemesis skips the first :skips clock jumps. A write takes :write-nanos. A watched node
+  replaces a file at once, unless the cluster :keeps-files?."
+  [cluster seen {:keys [f value process time step] :as op}]
   (let [{:keys [leader available? skips write-nanos] :as now} (swap! cluster successor time)
         skips? (and (= :bump-clock f) (pos? skips))]
     (swap! seen statuses/with-status leader (status now))
     (case f
       :start-partition (swap! cluster assoc :grudge (last value), :cut-at time)
       :stop-partition  (swap! cluster dissoc :grudge)
+      :watch-files     (when-not (:keeps-files? now) (swap! seen assoc :replaced-in-step step))
       :bump-clock      (swap! cluster update :skips dec)
       nil)
     (cond-> (assoc op :time (+ time (cond (:tick? op) 0, (= :write f) write-nanos, :else 20000000))
@@ -54,6 +57,7 @@
 
 (defn- workload [{:keys [random] :as options}]
   (pace/workload (merge {:nodes nodes, :faults all-faults, :time-limit 60, :rate 20
+                         :default-faults? (not (:faults options))
                          :loads {:reads #(assoc % :f :read)}}
                         options)
                  (gen/stagger 0.05 (gen/repeat {:f :write}))
@@ -85,7 +89,7 @@
   (let [{:keys [ops end failovers] :as result} (played {:open-ended? true})
         [scenarios later] (split-with #(not= "blackout" (:scenario %)) (filter :step ops))
         asleep (filter #(= "sleep" (:scenario %)) scenarios)]
-    (is (= {:happened 11, :omitted 3, :impossible 3} (frequencies (vals (outcomes result)))))
+    (is (= {:happened 16, :impossible 1} (frequencies (vals (outcomes result)))))
     (is (= {:valid? true} (:verdict result)))
     (is (= [:drift-clock :pause :start-partition :resume :reset-clock] (map :f asleep)))
     (testing "the leader sleeps, and it wakes after the election"
@@ -96,7 +100,18 @@
       (is (some #(= :read (:f %)) ops)))
     (is (< 3 (count (filter #(and (= :start-partition (:f %)) (nil? (:scenario %))) later))))
     (is (< 10 failovers))
-    (is (== 60 (seconds end)))))
+    (testing "15 s of failovers follow the scenarios"
+      (is (<= 15 (seconds (- end (:time (last (filter :scenario ops))))) 18)))))
+
+(deftest a-pass-needs-no-replaced-file
+  (let [result (played {:open-ended? true, :cluster {:keeps-files? true}})]
+    (is (= [:no-replacement :no-replacement] (map (outcomes result) ["snapshot" "catch-up"])))
+    (is (= {:valid? true} (:verdict result)))))
+
+(deftest a-rolling-restart-stops-one-node-at-a-time
+  (let [ops (filter #(= "rolling" (:scenario %)) (:ops (played {:open-ended? true})))]
+    (is (= (take 12 (cycle [:terminate :restart])) (map :f ops)))
+    (is (= (set (map vector nodes)) (set (map :value ops))))))
 
 (deftest the-node-that-campaigns-is-cut-off
   (let [cuts (filter #(and (= "logs" (:scenario %)) (= :start-partition (:f %)))
@@ -107,7 +122,7 @@
     (is (= (disj (set nodes) winner) (get (last (:value (nth cuts 2))) winner)))))
 
 (deftest without-slow-fsyncs-no-turn-counts
-  (let [result (played {:open-ended? true, :faults (disj all-faults :disk)})]
+  (let [result (played {:open-ended? true, :faults (disj all-faults :disk), :default-faults? true})]
     (is (= #{"restart" "logs" "duel" "rewrite"}
            (set (for [[name outcome] (outcomes result) :when (= :estimated outcome)] name))))
     (is (true? (:valid? (:verdict result))))))

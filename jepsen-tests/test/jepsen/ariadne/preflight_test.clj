@@ -18,9 +18,12 @@
 (deftest the-default-has-the-faults-that-the-machines-support
   (let [options {:nemesis #{:partition :clock}, :nodes ["n1" "n2" "n3"]}
         wanted (preflight/wanted-faults options)]
-    (is (= #{:partition :clock :power :disk} wanted))
+    (is (= #{:partition :clock :power :disk :restart :transfer :membership} wanted))
+    (is (= #{:partition :clock :power :disk}
+           (preflight/wanted-faults (assoc options :pace :failover))))
     (is (= wanted (preflight/possible-faults wanted [{:fuse? true, :clock :file}])))
-    (is (= #{:partition} (preflight/possible-faults wanted [{:fuse? false} {:clock :none}])))
+    (is (= #{:partition :restart :transfer :membership}
+           (preflight/possible-faults wanted [{:fuse? false} {:clock :none}])))
     (doseq [other [{:named-faults? true} {:pace :standard}]]
       (is (= #{:partition :clock} (preflight/wanted-faults (merge options other)))))))
 

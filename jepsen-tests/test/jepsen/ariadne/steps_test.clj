@@ -4,7 +4,8 @@
    [clojure.test :refer [are deftest is testing]]
    [jepsen.ariadne.steps :as steps])
   (:import
-   (ariadne.faults.kinds ClockSetting ClockSkewFault DiskFault DiskTrouble Grudge KillFault PartitionFault PauseFault PowerFault PowerLoss)
+   (ariadne.faults.kinds ClockSetting ClockSkewFault DiskFault DiskTrouble FaultKind Grudge
+                         KillFault LifecycleFault PartitionFault PauseFault PowerFault PowerLoss)
    (ariadne.faults.steps FailoverStep)
    (java.util TreeMap)))
 
@@ -65,3 +66,22 @@
   (are [value fault] (= [value] (map :value (steps/operations {} (state [fault]))))
     [nil :symmetric {"n1" #{"n2" "n3"}, "n2" #{"n1"}, "n3" #{"n1"}}] isolate-n1
     [nil :one-way {"n2" #{"n1"}}] (cut (Grudge/oneWay ["n1"] ["n2"]))))
+
+(deftest procedures-run-inside-the-new-cut
+  (let [on-n1 #(LifecycleFault. (FaultKind/of %) "" ["n1"] "")]
+    (are [operations before after] (= operations (change before after))
+      [[:terminate ["n1"]]]                      []                           [(on-n1 "restart")]
+      [[:restart ["n1"]]]                        [(on-n1 "restart")]          []
+      [[:hand-over "n1"]]                        []                           [(on-n1 "transfer")]
+      [:start-partition]                         [(on-n1 "transfer")]         [isolate-n1]
+      [:start-partition [:remove-member "n1"]]   []              [isolate-n1 (on-n1 "leave")]
+      [[:stop-partition nil] [:add-member "n1"]] [isolate-n1 (on-n1 "leave")] [])))
+
+(deftest a-disk-is-watched-and-armed-before-its-node-catches-up
+  (let [armed (-> (state [(PowerFault. "" ["n1"] PowerLoss/UNFORCED PowerFault/REPLACEMENT false)])
+                  (assoc :watched ["n1"]))
+        change #(map (juxt :f :value) (steps/operations %1 %2))]
+    (is (= [[:watch-files ["n1"]] [:arm-power-cut ["n1"]] [:stop-partition nil]]
+           (change (state [isolate-n1]) armed)))
+    (is (= [[:watch-files []] [:cut-power ["n1"]] [:restore-power ["n1"]]] (change armed {})))
+    (is (= ["n1"] (:awaited (last (steps/operations armed {})))))))
