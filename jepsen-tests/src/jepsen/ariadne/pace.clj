@@ -18,8 +18,7 @@
   (:import
    (ariadne.faults.kinds FaultLimits NemesisChoice)
    (ariadne.faults.schedule FaultTiming)
-   (ariadne.faults.steps ClassicPace FailoverMoves FailoverStep LabAbility LoadMix PaceSettings
-                         StepPlayer TestLength)
+   (ariadne.faults.steps ClassicPace FailoverMoves FailoverStep LabAbility LoadMix PaceSettings StepPlayer TestLength)
    (java.util Optional)
    (java.util.function LongBinaryOperator)))
 

@@ -9,8 +9,7 @@
    [jepsen.ariadne.faults :as faults])
   (:import
    (ariadne.chaos.report ReportFormatter ScenarioAttempt TimeSpan)
-   (ariadne.faults.steps LeaderFinding$Succession ScenarioDemand ScenarioPurposes ScenarioResult
-                         ScenarioResult$ScenarioOutcome)
+   (ariadne.faults.steps LeaderFinding$Succession ScenarioDemand ScenarioPurposes ScenarioResult ScenarioResult$ScenarioOutcome)
    (java.util Optional)))
 
 (defn stored-name [constant] (keyword (str/replace (str/lower-case constant) "_" "-")))

@@ -8,8 +8,7 @@
   (:require
    [jepsen.ariadne.grudge :as grudge])
   (:import
-   (ariadne.faults.kinds ClockSetting ClockSkewFault DiskFault Fault KillFault LifecycleFault
-                         PartitionFault PauseFault PowerFault)
+   (ariadne.faults.kinds ClockSetting ClockSkewFault DiskFault Fault KillFault LifecycleFault PartitionFault PauseFault PowerFault)
    (ariadne.faults.steps FailoverStep)))
 
 (def lab-names

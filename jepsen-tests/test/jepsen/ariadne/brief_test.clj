@@ -204,9 +204,9 @@
   (are [listed? snapshots]
        (= listed? (->> (brief/limits {} (after) {:valid? true, :snapshots snapshots})
                        first second (re-find #"^snapshot transfers") some?))
-    true  {:transfers 0}
-    false {:transfers 1}
-    false {}))
+       true  {:transfers 0}
+       false {:transfers 1}
+       false {}))
 
 (deftest a-fault-under-which-nothing-succeeded-was-not-tested
   (let [none {:ok 0, :ok-per-fault [0]}

@@ -16,11 +16,11 @@
 (deftest a-clean-stop-explains-only-an-exit-by-sigterm
   (are [explained? exit]
        (= explained? (:killed? (first (exits/parse "n1" (str "term a1\nexit " exit "\n") 2.0 0 0))))
-    true  "a1 1.00 143"
-    true  "a1 1.00 TERM"
-    false "a1 1.00 255"
-    false "a1 1.00 KILL"
-    false "b2 1.00 143"))
+       true  "a1 1.00 143"
+       true  "a1 1.00 TERM"
+       false "a1 1.00 255"
+       false "a1 1.00 KILL"
+       false "b2 1.00 143"))
 
 (defn- verdict
   "The history has an entry every 10 s, from 10 s on."

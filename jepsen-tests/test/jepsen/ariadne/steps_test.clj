@@ -4,8 +4,7 @@
    [clojure.test :refer [are deftest is testing]]
    [jepsen.ariadne.steps :as steps])
   (:import
-   (ariadne.faults.kinds ClockSetting ClockSkewFault DiskFault DiskTrouble FaultKind Grudge
-                         KillFault LifecycleFault PartitionFault PauseFault PowerFault PowerLoss)
+   (ariadne.faults.kinds ClockSetting ClockSkewFault DiskFault DiskTrouble FaultKind Grudge KillFault LifecycleFault PartitionFault PauseFault PowerFault PowerLoss)
    (ariadne.faults.steps FailoverStep)
    (java.util TreeMap)))
 
