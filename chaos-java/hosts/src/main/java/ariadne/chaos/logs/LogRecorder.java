@@ -32,8 +32,13 @@ public final class LogRecorder implements AutoCloseable {
   /** The interval on systems without inotify. */
   private static final long POLL_MILLIS = 10;
 
-  /** A modification time lags behind its write by up to one tick of the kernel. */
   private static final long TICK_NANOS = 10_000_000;
+
+  /**
+   * A modification time is that of the kernel's last tick. In a virtual machine, ticks stop while
+   * the host runs something else on their processor.
+   */
+  private static final long MTIME_LAG_NANOS = 50_000_000;
 
   /** During a flood, the recorder looks this often within a tick, and then once a millisecond. */
   private static final int BURST_LOOKS = 12;
@@ -150,7 +155,7 @@ public final class LogRecorder implements AutoCloseable {
       BasicFileAttributes file = Files.readAttributes(log, BasicFileAttributes.class);
       // If the lab was delayed, the modification time tells by how much.
       long age = ChronoUnit.MICROS.between(file.lastModifiedTime().toInstant(), Instant.now());
-      long nanos = System.nanoTime() - Math.max(0, age * 1000 - TICK_NANOS);
+      long nanos = System.nanoTime() - Math.max(0, age * 1000 - MTIME_LAG_NANOS);
       synchronized (logs) {
         if (file.size() < logs.get(log).size()) {
           logs.put(log, new LogTimes()); // The node has truncated it, as >/dev/stderr does.
