@@ -122,7 +122,7 @@ public final class JavaStoreTest {
   @Test
   void aScheduleFailsWithTheWholeVerdictAndALauncherThatWorks() throws Exception {
     Path faults =
-        Files.writeString(temp.resolve("faults"), "ariadne schedule 1\n1 kill n1 for 0.2\n");
+        Files.writeString(temp.resolve("faults"), "ariadne schedule 1\n1 kill n1 for 1.2\n");
     String options = "--budget 1 --fail-fast --schedule " + ShellQuotes.quote(faults.toString());
 
     ChaosLab.ChaosResult result = lab().seconds(5).options(options).run();
@@ -145,7 +145,7 @@ public final class JavaStoreTest {
     Path file =
         Files.writeString(
             temp.resolve("restart.txt"),
-            "ariadne replay 1\n--target com.example.Renamed --time-limit 5\n1 kill n1 for 0.2\n");
+            "ariadne replay 1\n--target com.example.Renamed --time-limit 5\n1 kill n1 for 1.2\n");
 
     assertThatThrownBy(lab().replay(file).times(2).run()::assertValid)
         .isInstanceOf(AssertionError.class)

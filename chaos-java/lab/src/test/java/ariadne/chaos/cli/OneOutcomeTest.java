@@ -37,7 +37,7 @@ final class OneOutcomeTest {
 
   private void startPlain(String command) throws IOException {
     Files.writeString(
-        place.resolve("late"), "ariadne schedule 1\n0.1 pause n1 for 0.1\n900 kill n1 for 1\n");
+        place.resolve("late"), "ariadne schedule 1\n0.1 pause n1 for 1\n900 kill n1 for 1\n");
     List<String> words = new ArrayList<>(List.of(command.split(" ")));
     String store = Path.of("src/test/python/aging_store.py").toAbsolutePath().toString();
     words.addAll(

@@ -32,7 +32,7 @@ final class RuntimeErrorTest {
     assumeTrue(Files.isExecutable(Path.of(PYTHON)), "there is no Python");
     Path program = Path.of(getClass().getResource("crashing_store.py").toURI());
     Path faults =
-        Files.writeString(store.resolve("faults"), "ariadne schedule 1\n0.1 pause n1 for 0.1\n");
+        Files.writeString(store.resolve("faults"), "ariadne schedule 1\n0.1 pause n1 for 1.5\n");
 
     CommandOutput output =
         CommandOutput.of(

@@ -65,7 +65,7 @@ final class SilentPowerTest {
   @ParameterizedTest
   @CsvSource({
     "1 power silent torn at log n1 for 1, --lab=namespaces",
-    "1 power silent n1 for 1;1.3 cut n1-n2 for 0.3;1.4 delay 20ms n1-n2 for 3, '--ports=8001,8002'"
+    "1 power silent n1 for 2;1.3 cut n1-n2 for 1.5;1.4 delay 20ms n1-n2 for 3, '--ports=8001,8002'"
   })
   void theRestartedNodeResetsTheConnectionOnlyWhenAPacketArrives(String faults, String option)
       throws IOException {

@@ -185,7 +185,7 @@ final class WrongClocksTest {
         date +%s >>"$PROGRAMS/starts"
         exec python3 "$SOUND" --listen $LAB_LISTEN --data $LAB_DATA
         """;
-    String schedule = "ariadne schedule 1\n0.5 clock n1 +3600s for 4\n1 kill n1 for 0.3\n";
+    String schedule = "ariadne schedule 1\n0.5 clock n1 +3600s for 5\n1 kill n1 for 1.5\n";
     assertPasses(lab, start, schedule, 6);
 
     List<String> starts = Files.readAllLines(programs.resolve("starts"));
