@@ -177,7 +177,10 @@ public final class ReplayCommand implements LabCommand {
     if (save == null) {
       return List.of();
     } else if (!file.rate().isMeasured()) {
-      return List.of(save + " was not saved, because no replay showed the bug. Try --times 20");
+      return List.of(
+          save
+              + " was not saved, because no replay showed the bug. Try --times 20, or replay"
+              + " another failed test");
     }
     RegressionFormat.write(file, save);
     return file.warnings(save);

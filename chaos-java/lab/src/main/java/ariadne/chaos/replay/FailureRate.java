@@ -42,6 +42,10 @@ public record FailureRate(int failed, int runs) {
     return failed >= ENOUGH_FAILURES || runs >= MAX_RUNS;
   }
 
+  boolean isBelow(FailureRate other) {
+    return (long) failed * other.runs < (long) other.failed * runs;
+  }
+
   /** The probability that an unfixed program has these counts, and then passes so many runs. */
   double riskAfter(int passes) {
     double risk = 1;

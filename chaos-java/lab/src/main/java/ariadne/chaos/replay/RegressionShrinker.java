@@ -131,8 +131,10 @@ public final class RegressionShrinker {
     // A small budget still gets one test, or it could never save a file.
     series.run(best.goal(), () -> fits(best) || series.results().isEmpty());
     if (series.seen().isMeasured()) {
-      boolean isCutShort = !series.seen().isEnough() && series.file().rate().isEnough();
-      save(isCutShort ? best : series.measured());
+      // A measurement that was cut short replaces a whole one only if it contradicts it.
+      FailureRate old = series.file().rate();
+      boolean keepsOld = old.isEnough() && !series.seen().isEnough() && !series.seen().isBelow(old);
+      save(keepsOld ? best : series.measured());
     } else if (series.conclusive() > 0 && !best.equals(original)) {
       save(original); // The smaller file has failed only once, perhaps by luck.
       return measure();

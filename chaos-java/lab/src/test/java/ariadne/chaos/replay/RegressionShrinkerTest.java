@@ -104,6 +104,18 @@ final class RegressionShrinkerTest {
     assertThat(saved).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"12, 3, 3", "45, 1, 2"})
+  void aMeasurementThatIsCutShortReplacesOnlyAHigherRate(int seconds, int failures, int runs)
+      throws Exception {
+    RegressionFile file = FakeReplays.file("--time-limit 20").with(FakeReplays.measured(3, 3));
+
+    shrinker(file, _ -> failed.isEmpty() ? file.finding() : "pass")
+        .shrink(Duration.ofSeconds(seconds), 1);
+
+    assertThat(saved.getLast().rate()).isEqualTo(new FailureRate(failures, runs));
+  }
+
   @Test
   void aControlHasNoRequirementOfTheFile() throws Exception {
     shrink(FakeReplays.file("--require fault.kill>=1; 2 kill n1 for 1"), 9, it -> true);
