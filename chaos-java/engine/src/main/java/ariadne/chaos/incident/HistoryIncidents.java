@@ -253,12 +253,14 @@ public final class HistoryIncidents {
     if (first.nanos() < revealing.nanos() - ProofRows.SLOW_NANOS) {
       rows.add(first, List.of(first.origin()));
     }
+    // A key may have returned at any time between its delete and the read that shows it.
+    long latest = revealing.name().equals(DELETED_KEY) ? revealed : 0;
     long last =
         group.stream()
             .flatMap(it -> it.missed().stream())
             .mapToLong(it -> it.write().returnedNanos())
             .filter(nanos -> nanos < revealed)
-            .reduce(group.getLast().nanos(), Math::max);
+            .reduce(Math.max(latest, group.getLast().nanos()), Math::max);
     String when =
         last - first.nanos() < 1_000_000
             ? "at " + ReportFormatter.time(last, 3)

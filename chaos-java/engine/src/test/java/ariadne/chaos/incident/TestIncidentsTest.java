@@ -69,6 +69,18 @@ final class TestIncidentsTest {
   }
 
   @Test
+  void aDeletedKeyMayHaveReturnedAtAnyTimeBeforeItsRead() {
+    TestFixture run =
+        TestFixture.of("register")
+            .ok(1, "n1", "write", 1, "8")
+            .ok(2, "n1", "write", 1, "nil")
+            .ok(21, "n3", "read", 1, "8");
+
+    assertThat(of(run).all().getFirst().sentence())
+        .startsWith("A deleted key returned between 2.000 s and 21.000 s: ");
+  }
+
+  @Test
   void aStaleReadBeginsAtTheReadIfItsWriteSurvived() {
     TestFixture run =
         TestFixture.of("set").ok(1, "n1", "add", 1, "5").ok(9, "n2", "read", 1, "#{}");
