@@ -144,7 +144,7 @@ record FaultSummary(JudgedTest result) {
     if (counts.failovers() == 0 && counts.stalls() > 0) {
       seen += "; writes stalled and resumed in " + counts.stalls();
     }
-    if (counts.suggestFailovers()) {
+    if (counts.suggestFailovers() && counts.slowestMillis() > 0) {
       seen += " (slowest recovery: " + seconds(counts.slowestMillis() * 1_000_000) + ")";
     }
     int changes = result.test().exercise().elections();

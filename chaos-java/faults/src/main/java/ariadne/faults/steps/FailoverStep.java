@@ -47,7 +47,7 @@ public record FailoverStep(
 
   /** Whether nodes must start again after this step. */
   boolean needsRestarts() {
-    return faults.stream().anyMatch(FailoverStep::stopsProcesses);
+    return faults.stream().anyMatch(it -> stopsProcesses(it) || it.kind() == FaultKind.POWER);
   }
 
   private static boolean stopsProcesses(Fault fault) {
