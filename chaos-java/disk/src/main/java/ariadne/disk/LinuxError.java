@@ -8,7 +8,6 @@ final class LinuxError extends RuntimeException {
   static final LinuxError EIO = new LinuxError(5, "input or output error");
   static final LinuxError EAGAIN = new LinuxError(11, "try again");
   static final LinuxError EEXIST = new LinuxError(17, "file exists");
-  static final LinuxError EXDEV = new LinuxError(18, "another disk");
   static final LinuxError ENOTDIR = new LinuxError(20, "not a folder");
   static final LinuxError EISDIR = new LinuxError(21, "a folder");
   static final LinuxError EINVAL = new LinuxError(22, "invalid argument");

@@ -5,6 +5,7 @@ import static ariadne.command.BadInput.require;
 import ariadne.chaos.evidence.EdnMap;
 import ariadne.chaos.hunt.HuntCause;
 import ariadne.chaos.hunt.HuntFailure;
+import ariadne.chaos.hunt.HuntRecheck;
 import ariadne.chaos.hunt.HuntRecord;
 import ariadne.chaos.plan.TestSpec;
 import ariadne.chaos.replay.Measurement;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -35,8 +37,10 @@ import java.util.stream.Collectors;
  * Derives the regression files of a hunt's causes.
  *
  * @param hunt its directory
+ * @param today returns the options of today's command, given the stored ones
  */
-record CauseFiles(Path hunt) {
+record CauseFiles(Path hunt, Function<List<String>, TestOptions> today)
+    implements HuntRecheck.RegressionFiles {
   /** With the load, these options of a round stay when its database comes from today's command. */
   private static final Pattern OF_ROUND =
       Pattern.compile(
@@ -56,7 +60,8 @@ record CauseFiles(Path hunt) {
   }
 
   /** The minimized faults, or else those of the simplest failure on a new cluster. */
-  RegressionFile of(HuntCause cause) throws IOException {
+  @Override
+  public RegressionFile of(HuntCause cause) throws IOException {
     if (cause.reproducer().isPresent()) {
       MinimalFaults minimal = cause.reproducer().orElseThrow();
       Path saved = hunt.resolve(cause.shrunk().program()).resolveSibling(RegressionFile.NAME);
@@ -73,9 +78,7 @@ record CauseFiles(Path hunt) {
     RegressionSource source = new RegressionSource(test, failure.finding());
     List<EdnMap> rounds = StoredRounds.read(test.result().directory());
     // In a replay other nodes lead, so faults at the stored times would miss the failovers.
-    boolean needsPace =
-        StoredSettings.read(test.result().directory()).isFailoverTest()
-            && !test.schedule().hasSteps();
+    boolean needsPace = test.settings().isFailoverTest() && !test.schedule().hasSteps();
     return rounds.size() > 1 || needsPace
         ? withDrawnFaults(source.file(new FaultSchedule(List.of())), test, rounds)
         : source.file();
@@ -106,7 +109,7 @@ record CauseFiles(Path hunt) {
    */
   private static RegressionFile withDrawnFaults(
       RegressionFile file, StoredTest test, List<EdnMap> rounds) throws IOException {
-    StoredSettings settings = StoredSettings.read(test.result().directory());
+    StoredSettings settings = test.settings();
     List<String> nemeses = settings.nemeses();
     ReplayOptions options =
         file.options()
@@ -141,11 +144,16 @@ record CauseFiles(Path hunt) {
    * The same test of today's database, as a fix may be a new flag or version, and the hunt may come
    * from another machine.
    *
-   * @param today the options of the command
-   * @throws BadInput if they lack the availability that the hunt demanded
+   * @throws BadInput if today's options lack the availability that the hunt demanded
    */
-  static RegressionFile with(RegressionFile stored, TestOptions today) {
-    TestSpec spec = today.replaceNemeses(List.of("none")).resolve().atHuntLevel();
+  @Override
+  public RegressionFile withTodaysOptions(RegressionFile stored) {
+    TestSpec spec =
+        today
+            .apply(stored.options().words())
+            .replaceNemeses(List.of("none"))
+            .resolve()
+            .atHuntLevel();
     require(
         stored.options().value("--served").isEmpty()
             || spec.contract().minAvailablePercent().isPresent(),

@@ -3,7 +3,6 @@ package ariadne.chaos.cli;
 import static ariadne.command.BadInput.require;
 
 import ariadne.chaos.hunt.Hunt;
-import ariadne.chaos.hunt.HuntCause;
 import ariadne.chaos.hunt.HuntLab;
 import ariadne.chaos.hunt.HuntLab.ClusterRole;
 import ariadne.chaos.hunt.HuntLab.HuntedCluster;
@@ -53,7 +52,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -199,21 +197,19 @@ public final class HuntCommand implements LabCommand {
     }
     String database = asked.isOwnDatabase() ? "ariadne" : asked.program().name();
     Path folder = store.resolve("hunt-" + database);
+    CauseFiles files = new CauseFiles(folder, it -> replayOptions(asked.target().folder(), it));
     if (recheck) {
-      HuntRecheck.ReplayLab lab =
-          new TodaysLab(
-              new CauseFiles(folder),
-              stored -> replayOptions(asked.target().folder(), stored),
-              ReplayProcess::new);
       return reported(
           report,
           "recheck-" + database,
-          output -> new HuntRecheck(folder, lab, output).run(Optional.ofNullable(tries)));
+          output ->
+              new HuntRecheck(folder, files, ReplayProcess::new, output)
+                  .run(Optional.ofNullable(tries)));
     }
     return reported(
         report,
         "hunt-" + database,
-        output -> hunt(widened(asked), database, folder, share, output, report));
+        output -> hunt(widened(asked), database, files, share, output, report));
   }
 
   /** A hunt, a merge or a recheck. It blocks until its report is written. */
@@ -234,7 +230,7 @@ public final class HuntCommand implements LabCommand {
   private RunResult hunt(
       TestSpec plan,
       String database,
-      Path folder,
+      CauseFiles files,
       MachinePart share,
       TestOutput output,
       JunitReport report)
@@ -242,6 +238,7 @@ public final class HuntCommand implements LabCommand {
     require(
         !plan.hosts().isRemote() || clusters <= 1,
         "--clusters " + clusters + ": the machines of --lab ssh run one cluster at a time");
+    Path folder = files.hunt();
     Optional<TestSpec> failover = failover(plan, List.of());
     require(
         failoverEnv.isEmpty() || failover.isPresent() && !plan.isOwnDatabase(),
@@ -283,7 +280,7 @@ public final class HuntCommand implements LabCommand {
             report.abort(HuntSummary.writeUnfinished(hunt.record(), folder, reason, output)))
             .guard(() -> hunt.run(Math.round(hours * 3600)));
     output.clear();
-    new CauseFiles(folder).write(record, output);
+    files.write(record, output);
     return HuntSummary.write(record, folder, recheckCommand(), output);
   }
 
@@ -528,7 +525,7 @@ public final class HuntCommand implements LabCommand {
               turns.begin();
               long startNanos = System.nanoTime();
               try {
-                return ReplayProcess.runIn(test, place);
+                return TestProcess.runIn(test, place);
               } finally {
                 testedNanos.addAndGet(System.nanoTime() - startNanos);
                 turns.end();
@@ -544,33 +541,6 @@ public final class HuntCommand implements LabCommand {
         Reproducer.write(best, found.sentence(), output).forEach(log::println);
         return found;
       }
-    }
-  }
-
-  /**
-   * Rechecks causes on the database of today's command.
-   *
-   * @param today returns the current options, given the stored ones
-   * @param starters returns a starter for a store
-   */
-  record TodaysLab(
-      CauseFiles files,
-      Function<List<String>, TestOptions> today,
-      Function<Path, ReplayStarter> starters)
-      implements HuntRecheck.ReplayLab {
-    @Override
-    public RegressionFile stored(HuntCause cause) throws IOException {
-      return files.of(cause);
-    }
-
-    @Override
-    public RegressionFile withTodaysOptions(RegressionFile stored) {
-      return CauseFiles.with(stored, today.apply(stored.options().words()));
-    }
-
-    @Override
-    public ReplayStarter starter(Path store) {
-      return starters.apply(store);
     }
   }
 }

@@ -30,6 +30,7 @@ import ariadne.command.Main;
 import ariadne.disk.DiskProcess;
 import ariadne.faults.kinds.FaultKind;
 import ariadne.faults.steps.FailoverFaults;
+import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.FileSystemException;
@@ -265,7 +266,11 @@ final class LabLauncher {
     if (!heap.isEmpty()) {
       command.add("-Xmx" + heap); // The last one counts.
     }
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), LabMain.class.getName()));
+    String classPath = // The child may run in another directory.
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+            .map(it -> new File(it).getAbsolutePath())
+            .collect(Collectors.joining(File.pathSeparator));
+    command.addAll(List.of("-cp", classPath, LabMain.class.getName()));
     command.addAll(arguments);
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().putAll(Secrets.environment());

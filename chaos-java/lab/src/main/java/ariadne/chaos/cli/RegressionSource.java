@@ -9,7 +9,6 @@ import ariadne.chaos.replay.ReplayOptions;
 import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.results.RunResult.StoredFinding;
 import ariadne.chaos.results.StoredSettings;
-import ariadne.chaos.shell.ShellText;
 import ariadne.command.BadInput;
 import ariadne.faults.schedule.ScheduledFault;
 import ariadne.faults.steps.FaultSchedule;
@@ -77,13 +76,14 @@ final class RegressionSource {
 
   /** The options of the test, with other faults. */
   RegressionFile file(FaultSchedule faults) throws IOException {
-    String stored = test.hasImpliedLevel() ? test.spec().options() : test.options();
-    List<String> words = new ArrayList<>(ShellText.split(stored));
-    words.addAll(
-        0, test.target().isEmpty() ? List.of() : TestSpec.option("--target", test.target()));
+    StoredSettings settings = test.settings();
+    List<String> words = new ArrayList<>(test.options());
+    if (!settings.target().isEmpty()) {
+      words.addAll(0, TestSpec.option("--target", settings.target()));
+    }
     words.addAll(TestSpec.option("--time-limit", seconds(faults)));
-    words.addAll(TestSpec.option("--seed", test.seed()));
-    if (faults.hasSteps() && StoredSettings.read(test.result().directory()).sparesMajority()) {
+    words.addAll(TestSpec.option("--seed", settings.seed()));
+    if (faults.hasSteps() && settings.sparesMajority()) {
       words.add("--spare-majority");
     }
     // A kind that had no effect in the failed test would keep every replay from passing.
@@ -104,7 +104,7 @@ final class RegressionSource {
             failure.map(StoredFinding::group).orElse(""),
             Measurement.NONE,
             "")
-        .withFaults(faults.lines(test.nodes()));
+        .withFaults(faults.lines(settings.nodes()));
   }
 
   /** A loop gets time for a second pass, because one may miss a trigger. */
@@ -119,7 +119,7 @@ final class RegressionSource {
     }
     long latencyMillis = test.latencyNanos() / 1_000_000;
     long restMillis =
-        test.asksForServed()
+        test.settings().asksForServed()
             ? Math.max(SERVED_REST_MILLIS, SERVED_REST_OPERATIONS * latencyMillis)
             : Math.max(REST_MILLIS, REST_OPERATIONS * latencyMillis);
     return Math.max(

@@ -10,18 +10,14 @@ import ariadne.chaos.report.ReportFormatter;
 import ariadne.chaos.results.RunResult;
 import ariadne.chaos.workload.Workloads;
 import ariadne.faults.steps.FaultSchedule;
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Runs the tests of regression files in child processes, and prints a line for each. */
 final class ReplayProcess implements ReplayStarter {
@@ -43,7 +39,7 @@ final class ReplayProcess implements ReplayStarter {
   }
 
   ReplayProcess(Path store) {
-    this(store, System.out, ReplayProcess::runIn);
+    this(store, System.out, TestProcess::runIn);
   }
 
   ReplayProcess(Path store, PrintStream out, TestStarter starter) {
@@ -125,18 +121,5 @@ final class ReplayProcess implements ReplayStarter {
       options.nemesis("none").seconds(file.seconds());
     }
     return options.requirements("none").store(store).resolve();
-  }
-
-  static TestProcess.TestResult runIn(TestSpec test, Path directory)
-      throws IOException, InterruptedException {
-    ProcessBuilder child = LabLauncher.child(LabLauncher.arguments(test));
-    List<String> command = child.command();
-    int classPath = command.indexOf("-cp") + 1;
-    command.set(
-        classPath,
-        Stream.of(command.get(classPath).split(File.pathSeparator))
-            .map(it -> new File(it).getAbsolutePath())
-            .collect(Collectors.joining(File.pathSeparator)));
-    return TestProcess.run(test, child.directory(directory.toFile()));
   }
 }

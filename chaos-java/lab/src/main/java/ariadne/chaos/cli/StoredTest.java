@@ -8,7 +8,6 @@ import ariadne.chaos.results.StoredSettings;
 import ariadne.chaos.secrets.Secrets;
 import ariadne.chaos.shell.ShellText;
 import ariadne.command.BadInput;
-import ariadne.command.ShellQuotes;
 import ariadne.command.TextFile;
 import ariadne.faults.steps.FaultSchedule;
 import java.io.IOException;
@@ -23,14 +22,9 @@ import java.util.List;
  */
 record StoredTest(
     RunResult result,
-    String target,
-    String options,
-    boolean asksForServed,
-    long seed,
+    StoredSettings settings,
     int seconds,
-    List<String> nodes,
     FaultSchedule schedule,
-    boolean hasImpliedLevel,
     long latencyNanos) {
   /**
    * Reads the folder of a test.
@@ -49,31 +43,24 @@ record StoredTest(
       int seconds = FaultSchedule.secondsFor(text, Math.toIntExact(test.seconds()));
       return new StoredTest(
           result,
-          test.target(),
-          // A script will contain them, and earlier releases stored secrets.
-          ShellQuotes.words(Secrets.hideArguments(ShellText.split(test.options()))),
-          test.asksForServed(),
-          test.seed(),
+          test,
           seconds,
-          test.nodes(),
           FaultSchedule.parse(text + "\n" + FaultSchedule.RECORDING_LINE, seconds * 1000L),
-          test.hasImpliedLevel(),
           EdnMap.read(directory.resolve(RunResult.TEST_FILE)).number(RunResult.SLOW_KEY));
     } catch (ArithmeticException | IllegalArgumentException e) {
       throw new BadInput("the files in " + directory + " can't be read: " + e.getMessage());
     }
   }
 
-  /** The test without faults and requirements. Reads the target's folder. */
-  TestSpec spec() {
-    TestSpec parsed =
-        TestOptions.parse(ShellText.split(options))
-            .target(target)
-            .nemesis("none")
-            .requirements("none")
-            .seed(seed)
-            .resolve();
-    return parsed.isHunted() && hasImpliedLevel ? parsed.atHuntLevel() : parsed;
+  /** Its {@link StoredSettings#options}, without the secrets that earlier releases stored. */
+  List<String> options() {
+    List<String> stored = Secrets.hideArguments(ShellText.split(settings.options()));
+    if (!settings.hasImpliedLevel()) {
+      return stored;
+    }
+    TestOptions options = TestOptions.parse(stored).target(settings.target()).seed(settings.seed());
+    TestSpec test = options.nemesis("none").requirements("none").resolve();
+    return ShellText.split((test.isHunted() ? test.atHuntLevel() : test).options());
   }
 
   /**

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Replays the causes of a hunt against today's program, one test at a time. */
 public final class HuntRecheck {
@@ -35,34 +36,37 @@ public final class HuntRecheck {
 
   private final Path hunt;
   private final Path folder;
-  private final ReplayLab lab;
+  private final RegressionFiles files;
+  private final Function<Path, ReplayStarter> starters;
   private final TestOutput output;
   private final HuntJournal journal;
   private final Set<String> changedOptions = new LinkedHashSet<>();
   private final NoteMerger notes = new NoteMerger("replay");
 
   /** Supplies the regression files of causes. Its methods may throw {@link BadInput}. */
-  public interface ReplayLab {
+  public interface RegressionFiles {
     /** The test with which the hunt saw a cause. */
-    RegressionFile stored(HuntCause cause) throws IOException;
+    RegressionFile of(HuntCause cause) throws IOException;
 
     RegressionFile withTodaysOptions(RegressionFile stored);
-
-    ReplayStarter starter(Path store);
   }
 
   /**
    * Opens the hunt in a directory.
    *
+   * @param starters returns a starter for a store
    * @throws BadInput if there is none
    */
-  public HuntRecheck(Path hunt, ReplayLab lab, TestOutput output) throws IOException {
+  public HuntRecheck(
+      Path hunt, RegressionFiles files, Function<Path, ReplayStarter> starters, TestOutput output)
+      throws IOException {
     BadInput.require(
         Files.exists(hunt.resolve(HuntJournal.NAME)),
         "there is no hunt in " + hunt + "; add --recheck to the command that ran the hunt");
     this.hunt = hunt;
     this.folder = hunt.resolve(FOLDER);
-    this.lab = lab;
+    this.files = files;
+    this.starters = starters;
     this.output = output;
     this.journal = HuntJournal.open(hunt);
   }
@@ -107,11 +111,11 @@ public final class HuntRecheck {
     Optional<ReplaySeries> series = Optional.empty();
     String problem = "";
     try {
-      RegressionFile stored = lab.stored(cause);
-      RegressionFile file = lab.withTodaysOptions(stored);
+      RegressionFile stored = files.of(cause);
+      RegressionFile file = files.withTodaysOptions(stored);
       changedOptions.add(
           (only("Only in the hunt:", stored, file) + only("Only now:", file, stored)).strip());
-      ReplayStarter starter = new HuntStarter(lab.starter(folder.resolve("cause-" + number)));
+      ReplayStarter starter = new HuntStarter(starters.apply(folder.resolve("cause-" + number)));
       series = Optional.of(new ReplaySeries(file, starter, SeriesLimits.check(tries)));
       series.orElseThrow().run(file.goal(), () -> true);
     } catch (BadInput | LabException | IOException e) {
@@ -119,14 +123,14 @@ public final class HuntRecheck {
     }
     List<RunResult> replays = series.map(ReplaySeries::results).orElse(List.of());
     replays.forEach(it -> notes.add(it.notes()));
-    Path files =
+    Path last =
         replays.isEmpty() ? hunt.resolve(cause.first().directory()) : replays.getLast().directory();
-    return RecheckedCause.of(cause, series, problem, relative(files));
+    return RecheckedCause.of(cause, series, problem, relative(last));
   }
 
-  private String relative(Path files) {
+  private String relative(Path test) {
     try {
-      return folder.toRealPath().relativize(files.toRealPath()).toString();
+      return folder.toRealPath().relativize(test.toRealPath()).toString();
     } catch (IOException e) {
       return "."; // The round's files are gone.
     }

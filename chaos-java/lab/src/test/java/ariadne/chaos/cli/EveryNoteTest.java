@@ -20,7 +20,6 @@ import ariadne.chaos.replay.Measurement;
 import ariadne.chaos.replay.MinimalFaults;
 import ariadne.chaos.replay.RegressionFile;
 import ariadne.chaos.replay.ReplayOptions;
-import ariadne.chaos.replay.ReplayStarter;
 import ariadne.chaos.report.NoteKind;
 import ariadne.chaos.report.RunNote;
 import ariadne.chaos.results.JsonResult;
@@ -179,10 +178,10 @@ final class EveryNoteTest {
 
     RegressionFile file =
         new RegressionFile(List.of(), store, ReplayOptions.of(List.of()), "", Measurement.NONE, "");
-    HuntRecheck.ReplayLab lab =
-        new HuntRecheck.ReplayLab() {
+    HuntRecheck.RegressionFiles files =
+        new HuntRecheck.RegressionFiles() {
           @Override
-          public RegressionFile stored(HuntCause cause) {
+          public RegressionFile of(HuntCause cause) {
             return file;
           }
 
@@ -190,13 +189,8 @@ final class EveryNoteTest {
           public RegressionFile withTodaysOptions(RegressionFile stored) {
             return stored;
           }
-
-          @Override
-          public ReplayStarter starter(Path place) {
-            return (test, goal) -> failed;
-          }
         };
-    assertShown(new HuntRecheck(store, lab, output).run(Optional.of(1)));
+    assertShown(new HuntRecheck(store, files, _ -> (_, _) -> failed, output).run(Optional.of(1)));
   }
 
   /** A hunt that stops at its first failure, which follows a power cut. */

@@ -109,12 +109,13 @@ final class HuntRecheckTest {
           return new TestProcess.TestResult(0, "", 0, directory);
         };
     PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
-    HuntRecheck.ReplayLab lab =
-        new HuntCommand.TodaysLab(
-            new CauseFiles(hunt),
-            stored -> TestOptions.parse(options),
-            place -> new ReplayProcess(place, out, starter));
-    return new HuntRecheck(hunt, lab, TestOutput.plain(out)).run(Optional.ofNullable(tries));
+    return new HuntRecheck(
+            hunt, files(), it -> new ReplayProcess(it, out, starter), TestOutput.plain(out))
+        .run(Optional.ofNullable(tries));
+  }
+
+  private CauseFiles files() {
+    return new CauseFiles(hunt, stored -> TestOptions.parse(options));
   }
 
   private void journal(String event, int finding, String keys) throws IOException {
@@ -195,10 +196,10 @@ final class HuntRecheckTest {
     assertThat(test.arguments()).containsSequence("--start", "true");
     assertThat(test.nodes()).isEqualTo(3);
     assertThat(test.rate()).isEqualTo(100);
-    assertThat(test.seed()).isEqualTo(stored.seed());
+    assertThat(test.seed()).isEqualTo(stored.settings().seed());
     assertThat(test.readSchedule().faults()).isNotEmpty();
-    assertThat(stored.schedule().lines(stored.nodes()))
-        .startsWith(test.readSchedule().lines(stored.nodes()));
+    assertThat(stored.schedule().lines(stored.settings().nodes()))
+        .startsWith(test.readSchedule().lines(stored.settings().nodes()));
     assertThat(printed.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " "))
         .contains("Only in the hunt: --", "Only now: --start true.");
   }
@@ -225,7 +226,7 @@ final class HuntRecheckTest {
 
   @Test
   void theSimplestFailureThatHasItsFilesIsReplayed() throws Exception {
-    long first = StoredTest.read(hunt.resolve(ROUND)).seed();
+    long first = StoredTest.read(hunt.resolve(ROUND)).settings().seed();
     FileTrees.delete(addFailure(2, "\"partition\""));
     addFailure(3, "\"partition\" \"kill\"");
     Path round = Files.move(hunt.resolve(ROUND), hunt.resolve("away"));
@@ -332,8 +333,7 @@ final class HuntRecheckTest {
     Measurement measured =
         new Measurement(new FailureRate(5, 5), Optional.of(new TestReach(0, 0, 400)), "");
     RegressionFormat.write(
-        CauseFiles.with(file, TestOptions.parse(options)).with(measured),
-        hunt.resolve("shrunk/replay.txt"));
+        files().withTodaysOptions(file).with(measured), hunt.resolve("shrunk/replay.txt"));
 
     assertThat(recheck(1, "far").findings().getFirst().sentence())
         .contains("5 of 5 before, 0 of 1 after", "at most 16.7 %, so this is weak evidence");

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.chaos.replay.RegressionFile;
 import ariadne.chaos.results.RunResult;
+import ariadne.chaos.results.StoredSettings;
 import ariadne.faults.steps.FaultSchedule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,17 +70,15 @@ final class RegressionSourceTest {
       throws IOException {
     file("", 1, 2);
     FaultSchedule kill = FaultSchedule.parse("ariadne schedule 1\n20 kill n1 for 1\n", 90_000);
+    Files.writeString(
+        directory.resolve(StoredSettings.FILE),
+        "{:nodes [\"n1\"] :level \"\" %s}".formatted(asksForServed ? ":served 90" : ""));
     StoredTest test =
         new StoredTest(
             RunResult.read(directory),
-            "",
-            "",
-            asksForServed,
-            1,
+            StoredSettings.read(directory),
             90,
-            List.of("n1"),
             kill,
-            false,
             latency * 1_000_000_000);
 
     assertThat(new RegressionSource(test, 0).file(kill).seconds()).isEqualTo(seconds);

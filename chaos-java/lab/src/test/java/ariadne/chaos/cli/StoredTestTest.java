@@ -66,15 +66,15 @@ class StoredTestTest {
     for (Path folder : stored) {
       StoredTest test = StoredTest.read(folder);
       assertThat(test.result().validity()).isEqualTo(Validity.INVALID);
-      assertThat(test.target()).isEmpty();
+      assertThat(test.settings().target()).isEmpty();
       assertThat(Files.readString(folder.resolve("test.edn")))
-          .contains(" --seed " + test.seed() + "\"");
-      assertThat(test.nodes()).containsExactly("n1", "n2", "n3");
-      assertThat(test.options()).contains("--mutant stale-reads", "--nodes 3");
+          .contains(" --seed " + test.settings().seed() + "\"");
+      assertThat(test.settings().nodes()).containsExactly("n1", "n2", "n3");
+      assertThat(String.join(" ", test.options())).contains("--mutant stale-reads", "--nodes 3");
       List<String> lines = Files.readAllLines(folder.resolve("schedule.txt"));
       assertThat(lines).hasSizeGreaterThan(2);
       assertThat(test.schedule().faults())
-          .extracting(fault -> line(fault, test.nodes()))
+          .extracting(fault -> line(fault, test.settings().nodes()))
           .containsExactlyInAnyOrderElementsOf(
               lines.subList(1, lines.size()).stream().map(StoredTestTest::withinTest).toList());
     }

@@ -56,7 +56,6 @@ final class TestProcessTest {
   }
 
   private TestProcess.TestResult run(Path java) throws Exception {
-    return TestProcess.run(
-        TestOptions.parse("--nodes 3").store(store).resolve(), new ProcessBuilder(java.toString()));
+    return TestProcess.run(new ProcessBuilder(java.toString()), "./ariadne test --nodes 3", store);
   }
 }
