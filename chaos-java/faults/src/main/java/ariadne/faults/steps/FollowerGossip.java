@@ -23,6 +23,12 @@ final class FollowerGossip {
   /** Gossip occurs in one of so many rests. An election or a late message occurs in fewer. */
   private static final int RESTS_PER_OCCURRENCE = 4;
 
+  /**
+   * Gossip varies if more than one of so many messages has an unusual size. Fewer come from
+   * heartbeats that a busy node sends together, and from a follower that catches up from another.
+   */
+  private static final int MESSAGES_PER_ODD_SIZE = 10;
+
   private record MessageForm(boolean isDatagram, int bytes) {}
 
   private record CalmMessage(DirectedLink link, MessageForm form) {}
@@ -59,11 +65,19 @@ final class FollowerGossip {
             .collect(Collectors.toSet());
     varying.clear();
     for (boolean isDatagram : List.of(false, true)) {
-      Predicate<MessageForm> isOdd = it -> it.isDatagram == isDatagram && !fixed.contains(it);
-      if (isUsual(rest -> rest.keySet().stream().filter(isOdd).count() > 2)) {
+      if (isUsual(rest -> varies(rest, isDatagram))) {
         varying.add(isDatagram);
       }
     }
+  }
+
+  private boolean varies(Map<MessageForm, Long> rest, boolean isDatagram) {
+    List<MessageForm> forms =
+        rest.keySet().stream().filter(it -> it.isDatagram == isDatagram).toList();
+    List<MessageForm> odd = forms.stream().filter(it -> !fixed.contains(it)).toList();
+    return odd.size() > 2
+        && MESSAGES_PER_ODD_SIZE * odd.stream().mapToLong(rest::get).sum()
+            > forms.stream().mapToLong(rest::get).sum();
   }
 
   private boolean isUsual(Predicate<Map<MessageForm, Long>> occurs) {
