@@ -69,7 +69,7 @@ public final class NodeOutages {
                 .toList();
         cured(run, own, sent, clear)
             .or(() -> tooLong(sent))
-            .or(() -> unreliable(sent, clear))
+            .or(() -> unreliable(run, sent, clear))
             .ifPresent(found::add);
       }
     }
@@ -137,8 +137,22 @@ public final class NodeOutages {
     return new TimeSpan(fromNanos, toNanos).nanosOutside(excused) >= limitNanos;
   }
 
-  private Optional<NodeOutage> unreliable(List<RecordedRequest> sent, PeerWindows clear) {
-    List<RecordedRequest> counted = sent.stream().filter(it -> !clear.of(it).isEmpty()).toList();
+  /**
+   * A process that is still starting, or is killed during a request, does not fail it. After a
+   * fault, its time to recover begins when it listens.
+   */
+  private Optional<NodeOutage> unreliable(
+      NodeRun run, List<RecordedRequest> sent, PeerWindows clear) {
+    boolean followsFault =
+        faults.stream().anyMatch(it -> it.hits(run.node()) && it.startNanos() < run.startNanos());
+    long fromNanos =
+        run.listeningNanos().orElse(run.endNanos())
+            + (followsFault ? scale.window(Thresholds.GRACE_NANOS, 4) : 0);
+    List<RecordedRequest> counted =
+        sent.stream()
+            .filter(it -> fromNanos <= it.startNanos() && it.endNanos() <= run.endNanos())
+            .filter(it -> !clear.of(it).isEmpty())
+            .toList();
     return Optional.of(counted.stream().filter(it -> !it.isAnswered()).toList())
         .filter(it -> it.size() >= Thresholds.MIN_FAILURES && 2 * it.size() > counted.size())
         .map(it -> outage(OutageType.UNRELIABLE, "request", it));

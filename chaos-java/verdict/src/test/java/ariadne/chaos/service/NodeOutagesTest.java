@@ -27,6 +27,7 @@ import ariadne.faults.kinds.FaultKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -142,6 +143,30 @@ final class NodeOutagesTest {
     fails(failures);
     answers(successes);
     send(RECOVERY, REJECTED, "20 21 22 23 24");
+
+    assertFinds(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6000, UNRELIABLE", "6001,"})
+  void aProcessHasTimeToRecoverOnceItListens(long listening, OutageType expected) {
+    faults.add(fault(FaultKind.KILL, "n1", 100, 200));
+    runs =
+        List.of(
+            new NodeRun(
+                "n1",
+                200 * MILLI,
+                Optional.of(listening * MILLI),
+                Optional.empty(),
+                30_000 * MILLI,
+                RunEnd.STILL_RUNNING,
+                Optional.empty(),
+                "",
+                List.of(),
+                Optional.empty(),
+                Optional.empty()));
+    fails("9000 9001 9002 9003 9004");
+    answers("9005");
 
     assertFinds(expected);
   }
