@@ -113,7 +113,7 @@ enum Mutant {
       MutantFactory.disk(chain -> new ForgetfulDisk(chain, ForgetfulDisk.Of.PROMISE))),
   TAIL_CUT(
       "an accepted tail is cut on restart",
-      LabResult.TOO_RARE,
+      LabResult.BY_CHANCE,
       MutantFactory.disk(chain -> new ForgetfulDisk(chain, ForgetfulDisk.Of.TAIL))),
   FORGETFUL_PHASE_1(
       "phase 1 ignores accepted blocks",
@@ -201,12 +201,12 @@ enum Mutant {
               first))),
   SESSIONLESS_SNAPSHOT(
       "snapshots lack the sessions",
-      LabResult.NEEDS_SNAPSHOTS,
+      LabResult.BY_CHANCE,
       MutantFactory.store(SessionlessSnapshotStore::new)),
   LATE_SNAPSHOT(
       "a snapshot holds the state of the one before",
       "redisraft#43",
-      LabResult.NEEDS_SNAPSHOTS,
+      LabResult.BY_CHANCE,
       MutantFactory.store(LateSnapshotStore::new)),
   HASH_OFF_BY_ONE(
       "below the blocks in memory the hash is that of the block before",
