@@ -55,9 +55,13 @@ record StepLimits(FaultLimits limits, List<String> nodes) {
                         || namesNoShape(it)
                         || it.shapes().contains(JUMP))
                 .isPresent();
-    Predicate<Fault> isKept = isAllowed.or(it -> !FailoverFaults.SLOWDOWNS.containsKey(it.kind()));
+    Predicate<Fault> isEssential = it -> !FailoverFaults.SLOWDOWNS.containsKey(it.kind());
+    Predicate<Fault> isKept = isAllowed.or(isEssential);
     List<WrittenStep> steps =
-        scenario.steps().stream().map(step -> step.retaining(isKept, nodes)).toList();
+        scenario.steps().stream()
+            .map(step -> step.retaining(isKept, nodes))
+            .map(step -> admits(step, isAllowed) ? step : step.retaining(isEssential, nodes))
+            .toList();
     return Optional.of(new FaultScenario(scenario.name(), steps))
         .filter(it -> steps.stream().allMatch(step -> admits(step, isAllowed)));
   }

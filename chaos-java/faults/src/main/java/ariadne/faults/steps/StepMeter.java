@@ -83,7 +83,8 @@ final class StepMeter {
     if (step.pausesWrites() && lastWriteMillis > 0) {
       lastWriteMillis = nowMillis; // That time counts neither for nor against the store.
     }
-    isRestarting |= next.needsRestarts();
+    // A power cut that waits for its moment may follow the last write of its step.
+    isRestarting |= step.needsRestarts() || next.needsRestarts();
     step = next;
   }
 

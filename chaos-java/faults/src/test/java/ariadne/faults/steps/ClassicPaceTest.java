@@ -141,7 +141,8 @@ final class ClassicPaceTest {
             new TestLength(60_000, true));
 
     assertThat(named(pace, ScenarioOutcome.OMITTED)).contains("restart", "power");
-    assertThat(named(pace, ScenarioOutcome.HAPPENED)).contains("minority", "sleep", "alone");
+    assertThat(named(pace, ScenarioOutcome.HAPPENED))
+        .contains("minority", "sleep", "alone", "commit");
   }
 
   @ParameterizedTest

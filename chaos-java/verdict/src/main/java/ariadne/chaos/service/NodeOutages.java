@@ -138,8 +138,8 @@ public final class NodeOutages {
   }
 
   /**
-   * A process that is still starting, or is killed during a request, does not fail it. After a
-   * fault, its time to recover begins when it listens.
+   * Requests during a process's start, or in flight when it ends, do not count. After a fault, its
+   * time to recover begins when it listens.
    */
   private Optional<NodeOutage> unreliable(
       NodeRun run, List<RecordedRequest> sent, PeerWindows clear) {
