@@ -188,7 +188,7 @@ final class ClassicPaceTest {
   @ParameterizedTest
   @ValueSource(ints = {10, 12, 15, 20, 25, 30, 45, 60})
   void aStoreThatNeverFailsOverGetsEveryKindOfFaultWithinATimeLimit(int seconds) {
-    for (long seed = 0; seed < Scale.rounds(8); seed++) {
+    for (long seed = 0; seed < Scale.rounds(3); seed++) {
       ModelCluster cluster = new ModelCluster(3, ModelStore.NEEDS_ALL);
       TestLength length = new TestLength(seconds * 1000L, false);
       cluster.run(

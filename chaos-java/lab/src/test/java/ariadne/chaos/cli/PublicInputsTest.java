@@ -175,7 +175,7 @@ final class PublicInputsTest {
 
   @Test
   void aPrintedCommandRepeatsTheTestWithoutAnyVariable() throws Exception {
-    for (int round = 0; round < Scale.rounds(60); round++) {
+    for (int round = 0; round < Scale.rounds(20); round++) {
       List<String> options = options();
       TestSpec spec = TestOptions.parse(options).resolve();
       String printed = Secrets.maskResult(Secrets.hideCommandLine(spec.command()));

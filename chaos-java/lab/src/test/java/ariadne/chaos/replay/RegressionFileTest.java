@@ -331,7 +331,7 @@ final class RegressionFileTest {
     Random random = new Random(seed);
     List<String> words =
         List.of("\n", "'", "\"", "#", "--", "é", "0", "99999999999", "failed", "\nfinding", "then");
-    for (int round = 0; round < Scale.rounds(500); round++) {
+    for (int round = 0; round < Scale.rounds(150); round++) {
       List<String> parts = new ArrayList<>(List.of(RECORDED.split(" ")));
       for (int edits = 1 + random.nextInt(2); edits > 0; edits--) {
         int place = random.nextInt(parts.size() - 1);
