@@ -29,6 +29,9 @@ public final class FailoverMoves implements ScenarioSource {
   /** So many moves follow each other without a rest, in which all logs would become equal. */
   private static final int JOINED_MOVES = 3;
 
+  /** The classic scenarios lack the first moves of the file, so these precede any long cut. */
+  private static final int LACKING_MOVES = 4;
+
   /** The first long cut is this much longer than any fault at the other paces. */
   private static final long LONG_EXTRA_MILLIS = 2_000;
 
@@ -112,7 +115,8 @@ public final class FailoverMoves implements ScenarioSource {
     } else if (unnoticed > JOINED_MOVES && !isUrgent) {
       steps.addAll(sweep());
     } else {
-      int count = meter.suggestsFailovers() ? JOINED_MOVES : 1;
+      int joined = isSequel && deck.size() == moves.size() ? LACKING_MOVES : JOINED_MOVES;
+      int count = meter.suggestsFailovers() ? joined : 1;
       for (int i = 0; i < count && !deck.isEmpty(); i++) {
         deal(had).forEach(step -> steps.add(scaled(step, meter)));
       }

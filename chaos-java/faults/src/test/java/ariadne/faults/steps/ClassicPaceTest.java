@@ -13,6 +13,7 @@ import ariadne.faults.steps.ScenarioResult.ScenarioOutcome;
 import ariadne.testing.Scale;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,6 +71,23 @@ final class ClassicPaceTest {
       long lastMillis = pace.results().getLast().endMillis();
       assertThat(cluster.steps).filteredOn(it -> it.millis() > lastMillis).hasSizeGreaterThan(10);
     }
+  }
+
+  @Test
+  void theMovesThatTheScenariosLackPrecedeTheLongCut() {
+    ModelCluster cluster = new ModelCluster(5, ModelStore.ELECTS);
+    TestLength length = new TestLength(30_000, true);
+    ClassicTest pace = pace(1, limits(5, ALL), length);
+    cluster.run(pace.player(), length::endMillis);
+
+    long lastMillis = pace.results().getLast().endMillis();
+    List<SeenStep> sequel = cluster.steps.stream().filter(it -> it.millis() > lastMillis).toList();
+    List<SeenStep> beforeCut =
+        IntStream.range(0, sequel.size() - 1)
+            .takeWhile(i -> sequel.get(i + 1).millis() - sequel.get(i).millis() < 4_000)
+            .mapToObj(sequel::get)
+            .toList();
+    assertThat(beforeCut).anyMatch(it -> it.step().pausesWrites());
   }
 
   @Test
