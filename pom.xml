@@ -29,9 +29,9 @@
     <log4j.version>2.26.1</log4j.version>
     <commonmark.version>0.33.0</commonmark.version>
     <jmh.version>1.37</jmh.version>
-    <!-- The bench's peers are made for 4.1; etcd's front end has 4.2. -->
-    <netty.version>4.1.142.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <protobuf.version>4.37.1</protobuf.version>
+    <!-- ratis-metrics-default 3.3.1 could not be resolved. -->
     <ratis.version>3.3.0</ratis.version>
     <teavm.version>0.16.0</teavm.version>
     <test.heap>768m</test.heap>
@@ -85,7 +85,7 @@
       <dependency><groupId>ariadne</groupId><artifactId>ariadne-mutants</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version></dependency>
-      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>2.23.1</version></dependency>
+      <dependency><groupId>tools.jackson</groupId><artifactId>jackson-bom</artifactId><version>3.3.1</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId><version>4.7.1</version></dependency>
       <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-api</artifactId><version>${log4j.version}</version></dependency>
       <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-core</artifactId><version>${log4j.version}</version></dependency>
@@ -102,9 +102,10 @@
       </dependency>
 
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>6.1.3</version><type>pom</type><scope>import</scope></dependency>
-      <!-- The bench and what it is measured against; of the netty line, one for all. -->
+      <!-- The bench and what it is measured against. -->
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>2.2.2</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
+      <!-- 0.8.8 needs vertx-grpc 4.5.32, which could not be resolved. -->
       <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><version>0.8.7</version></dependency>
       <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.10.0</version></dependency>
       <!-- What ZooKeeper's server needs and takes for granted. -->
@@ -277,7 +278,7 @@
           <execution><id>default-test</id><phase>${test.phase}</phase></execution>
         </executions>
         <configuration>
-          <argLine>-Xmx${test.heap} ${short.jvm} ${test.compiler}</argLine>
+          <argLine>-Xmx${test.heap} --enable-native-access=ALL-UNNAMED ${short.jvm} ${test.compiler}</argLine>
           <excludedGroups>${excluded.tags}</excludedGroups>
           <trimStackTrace>true</trimStackTrace>
           <!-- Java reads file names by the locale; some tests have names that are not ASCII. -->

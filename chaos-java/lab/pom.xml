@@ -53,7 +53,7 @@
       <dependencies>
         <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
         <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><scope>test</scope></dependency>
-        <dependency><groupId>io.kubernetes</groupId><artifactId>client-java-api</artifactId><version>27.0.1</version><scope>test</scope></dependency>
+        <dependency><groupId>io.kubernetes</groupId><artifactId>client-java-api</artifactId><version>28.0.0</version><scope>test</scope></dependency>
         <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>2.7</version><scope>test</scope></dependency>
       </dependencies>
       <build>

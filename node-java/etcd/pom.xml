@@ -14,18 +14,16 @@
 
   <description>etcd's v3 API in front of a node. The node itself runs without it.</description>
   <properties>
+    <!-- armeria-grpc 1.44.0 needs an armeria-protobuf that could not be resolved. -->
     <armeria.version>1.43.1</armeria.version>
-    <!-- Armeria may bring an older one, and runs with newer ones. -->
+    <!-- The latest with a BOM. Armeria may bring an older one, and runs with newer ones. -->
     <grpc.version>1.86.0</grpc.version>
-    <!-- The version of jackson-core in the root POM. -->
+    <!-- Armeria needs Jackson 2. The node itself has Jackson 3, in other packages. -->
     <jackson.version>2.23.1</jackson.version>
     <micrometer.version>1.18.1</micrometer.version>
-    <netty.version>4.2.22.Final</netty.version>
   </properties>
   <dependencyManagement>
     <dependencies>
-      <!-- Armeria needs another line of netty than what the bench is measured against. -->
-      <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
       <!-- jetcd needs more parts of gRPC, and they must be of one version. -->
       <dependency><groupId>io.grpc</groupId><artifactId>grpc-bom</artifactId><version>${grpc.version}</version><type>pom</type><scope>import</scope></dependency>
       <!-- Armeria brings older versions of these two. -->
@@ -100,7 +98,7 @@
       <id>developer</id>
       <activation><property><name>!launcher</name></property></activation>
       <dependencies>
-        <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><version>0.8.7</version><scope>test</scope></dependency>
+        <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><scope>test</scope></dependency>
       </dependencies>
     </profile>
   </profiles>

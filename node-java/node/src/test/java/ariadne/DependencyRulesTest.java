@@ -142,7 +142,7 @@ class DependencyRulesTest {
               "javax.net.ssl",
               "picocli*",
               "org.jline*",
-              "com.fasterxml.jackson.core*"));
+              "tools.jackson.core*"));
 
   @TestFactory
   Stream<DynamicTest> eachPackageUsesOnlyWhatItMay() {

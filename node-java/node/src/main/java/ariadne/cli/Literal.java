@@ -2,28 +2,37 @@ package ariadne.cli;
 
 import ariadne.command.BadInput;
 import ariadne.kv.Bytes;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.io.JsonStringEncoder;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Keys and values as JSON literals. A bare word is a string, so {@code put alice 5} and {@code put
  * "alice" 5} are the same. They are stored in compact form, as UTF-8.
  */
 final class Literal {
+  private static final int MAX_DEPTH = 1_000;
+
   private static final JsonFactory JSON =
-      JsonFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
+      JsonFactory.builder()
+          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+          .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
+          .streamWriteConstraints(
+              StreamWriteConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
+          .build();
 
   private static final Pattern NOT_A_STRING =
       Pattern.compile("true|false|null|-?(0|[1-9][0-9]*)([.][0-9]+)?([eE][+-]?[0-9]+)?");
@@ -66,14 +75,15 @@ final class Literal {
   /** Parses the literal that starts there, and returns its length in characters. */
   private static int parseStructure(char[] line, int at, List<String> literals) {
     StringWriter compact = new StringWriter();
-    try (JsonParser parser = JSON.createParser(line, at, line.length - at);
-        JsonGenerator generator = JSON.createGenerator(compact)) {
+    try (JsonParser parser =
+            JSON.createParser(ObjectReadContext.empty(), line, at, line.length - at);
+        JsonGenerator generator = JSON.createGenerator(ObjectWriteContext.empty(), compact)) {
       int depth = 0;
       do {
         JsonToken token = parser.nextToken();
         if (token != null && token.isNumeric()) {
           // Numbers stay as typed: 1e400 fits no double, and 0.10 is not 0.1.
-          generator.writeNumber(parser.getText());
+          generator.writeNumber(parser.getString());
         } else {
           generator.copyCurrentEvent(parser);
         }
@@ -84,7 +94,7 @@ final class Literal {
       requireValidText(literal);
       literals.add(literal);
       return (int) parser.currentLocation().getCharOffset();
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       String why = e.getOriginalMessage().replaceFirst(" \\(start marker at .*", "");
       String rest = new String(line, at, line.length - at);
       if (why.contains("surrogate")) { // The parser itself refuses it in a name.
@@ -96,8 +106,6 @@ final class Literal {
               + " ("
               + ResultPrinter.printable(why)
               + ")");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 
@@ -119,7 +127,9 @@ final class Literal {
   }
 
   private static String quote(String text) {
-    return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+    StringBuilder quoted = new StringBuilder("\"");
+    JsonStringEncoder.getInstance().quoteAsString(text, quoted);
+    return quoted.append('"').toString();
   }
 
   static Bytes bytes(String literal) {

@@ -3,18 +3,17 @@ package ariadne.cli;
 import ariadne.client.Outcome;
 import ariadne.command.Main;
 import ariadne.kv.Bytes;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Prints results: lines for people, or one JSON object for programs.
@@ -107,19 +106,17 @@ record ResultPrinter(PrintStream out, PrintStream err, boolean json) {
   /** Prints a JSON object of texts, numbers, lists and objects, in one line. */
   void printJson(Map<String, ?> fields) {
     StringWriter text = new StringWriter();
-    try (JsonGenerator generator = JSON.createGenerator(text)) {
+    try (JsonGenerator generator = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
       write(generator, fields);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
     out.writeBytes((text + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
-  private static void write(JsonGenerator generator, Object value) throws IOException {
+  private static void write(JsonGenerator generator, Object value) {
     if (value instanceof Map<?, ?> map) {
       generator.writeStartObject();
       for (Map.Entry<?, ?> entry : map.entrySet()) {
-        generator.writeFieldName((String) entry.getKey());
+        generator.writeName((String) entry.getKey());
         write(generator, entry.getValue());
       }
       generator.writeEndObject();
@@ -130,7 +127,13 @@ record ResultPrinter(PrintStream out, PrintStream err, boolean json) {
       }
       generator.writeEndArray();
     } else {
-      generator.writeObject(value);
+      switch (value) {
+        case null -> generator.writeNull();
+        case Boolean flag -> generator.writeBoolean(flag);
+        case Number number -> generator.writeNumber(number.toString());
+        case byte[] bytes -> generator.writeBinary(bytes);
+        default -> generator.writeString((String) value);
+      }
     }
   }
 

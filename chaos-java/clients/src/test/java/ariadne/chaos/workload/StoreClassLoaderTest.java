@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ariadne.chaos.tested.TestedStore;
-import com.fasterxml.jackson.core.JsonFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import tools.jackson.core.json.JsonFactory;
 
 final class StoreClassLoaderTest {
   @TempDir private Path libraries;
@@ -30,7 +30,7 @@ final class StoreClassLoaderTest {
       assertThat(loader.loadClass("java.sql.Driver")).isSameAs(java.sql.Driver.class);
       assertThat(
               Collections.list(
-                  loader.getResources("META-INF/services/" + JsonFactory.class.getName())))
+                  loader.getResources("META-INF/services/tools.jackson.core.TokenStreamFactory")))
           .singleElement()
           .asString()
           .contains("json.jar");

@@ -1,14 +1,15 @@
 package ariadne.chaos.maelstrom;
 
 import ariadne.chaos.json.JsonValues;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /**
  * A message between nodes, clients and services.
@@ -52,9 +53,9 @@ record MaelstromMessage(String sender, String src, String dest, String json) {
         JsonToken value = parser.nextToken();
         int start = (int) parser.currentTokenLocation().getCharOffset();
         if (value == JsonToken.VALUE_STRING && name.equals("src")) {
-          src = parser.getText();
+          src = parser.getString();
         } else if (value == JsonToken.VALUE_STRING && name.equals("dest")) {
-          dest = parser.getText();
+          dest = parser.getString();
         } else {
           parser.skipChildren();
           if (value == JsonToken.START_OBJECT && name.equals("body")) {
@@ -67,6 +68,8 @@ record MaelstromMessage(String sender, String src, String dest, String json) {
       if (hasMore(parser)) {
         surplus.accept(OTHER_MESSAGES);
       }
+    } catch (JacksonException e) {
+      throw new IOException(e.getMessage(), e);
     }
     return src == null || dest == null || json == null
         ? null
@@ -77,7 +80,7 @@ record MaelstromMessage(String sender, String src, String dest, String json) {
   private static boolean hasMore(JsonParser parser) {
     try {
       return parser.nextToken() != null;
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       return true;
     }
   }

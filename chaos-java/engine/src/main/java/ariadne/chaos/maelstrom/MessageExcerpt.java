@@ -6,9 +6,6 @@ import ariadne.chaos.report.CounterexampleDrawing.DrawnOperation;
 import ariadne.chaos.report.DrawnMessage;
 import ariadne.chaos.report.MessageDrawing;
 import ariadne.chaos.secrets.Secrets;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -18,6 +15,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /**
  * Chooses the messages that explain a counterexample: the requests of its operations with their
@@ -160,7 +160,7 @@ record MessageExcerpt(MessageJournal journal, long startNanos, Map<String, Long>
         parser.finishToken();
         add(words, name, json.substring(start, (int) parser.currentLocation().getCharOffset()));
       }
-    } catch (IOException e) { // It is cut off.
+    } catch (JacksonException e) { // It is cut off.
       add(words, name, json.substring(Math.max(0, start)) + " ...");
     }
     return String.join(" ", words);

@@ -24,6 +24,38 @@ class JsonValuesTest {
     }
   }
 
+  @Test
+  void anAbridgedValueHasEveryFieldAndTheStartOfEachStringAndArray() throws IOException {
+    long seed = new Random().nextLong();
+    System.out.println("seed " + seed);
+    Random random = new Random(seed);
+    for (int i = 0; i < 2000; i++) {
+      Object value = value(random, 3);
+      String text = JsonValues.print(value);
+      assertThat(JsonValues.read(JsonValues.abridged(text, 4, 2).orElseThrow()))
+          .isEqualTo(start(value));
+      assertThat(JsonValues.abridged(text + " 1", 4, 2)).isEmpty();
+      assertThat(JsonValues.abridged("[" + text, 4, 2)).isEmpty();
+    }
+  }
+
+  private static Object start(Object value) {
+    if (value instanceof Map<?, ?> map) {
+      Map<Object, Object> fields = new LinkedHashMap<>();
+      map.forEach((name, field) -> fields.put(name, start(field)));
+      return fields;
+    } else if (value instanceof List<?> list) {
+      return list.stream().limit(2).map(JsonValuesTest::start).toList();
+    }
+    return value instanceof String text ? text.substring(0, Math.min(4, text.length())) : value;
+  }
+
+  @Test
+  void aValueMayBeNestedAThousandDeep() throws IOException {
+    String nested = "[".repeat(1000) + "]".repeat(1000);
+    assertThat(JsonValues.print(JsonValues.read(nested))).isEqualTo(nested);
+  }
+
   private static Object value(Random random, int depth) {
     return switch (random.nextInt(depth == 0 ? 5 : 7)) {
       case 0 -> null;
