@@ -61,7 +61,10 @@
                   <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                   <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                     <mainClass>ariadne.chaos.cli.LabMain</mainClass>
-                    <manifestEntries><Multi-Release>true</Multi-Release></manifestEntries>
+                    <manifestEntries>
+                      <Multi-Release>true</Multi-Release>
+                      <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+                    </manifestEntries>
                   </transformer>
                 </transformers>
               </configuration>

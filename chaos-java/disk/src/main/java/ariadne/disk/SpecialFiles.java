@@ -1,49 +1,53 @@
 package ariadne.disk;
 
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
 import java.io.IOException;
-import java.math.BigDecimal;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
-import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /** Creates sockets, named pipes and devices, for which Java has no {@code mknod}. */
 final class SpecialFiles {
-  private static final int PIPE = 0010000;
-  private static final int BLOCK_DEVICE = 0060000;
-  private static final int SOCKET = 0140000;
+  // The C library has exported mknod only since glibc 2.33. Apart from x86-64, the 64-bit
+  // architectures that the lab supports share their numbers.
+  private static final boolean IS_X86 = System.getProperty("os.arch").equals("amd64");
+  private static final long SYS_MKNODAT = IS_X86 ? 259 : 33;
+  private static final long SYS_UTIMENSAT = IS_X86 ? 280 : 88;
+
+  private static final int EPERM = 1;
+  private static final long AT_FDCWD = -100;
+  private static final long NANOS_PER_SECOND = 1_000_000_000;
+
+  private static final MethodHandle SYSCALL =
+      Linker.nativeLinker()
+          .downcallHandle(
+              Linker.nativeLinker().defaultLookup().findOrThrow("syscall"),
+              FunctionDescriptor.of(
+                  JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG),
+              Linker.Option.captureCallState("errno"));
 
   private SpecialFiles() {}
 
   /** Creates the file with its modification time. Java would open it to set that, and block. */
   static void create(Path path, ImageEntry entry) throws IOException {
-    // The path of a socket must be short, and the argument of a program must be text.
+    // Java does not tell the bytes of a path, which need not be text.
     Path scratch = Files.createTempDirectory("mknod");
     Path link = Files.createSymbolicLink(scratch.resolve("d"), path.toAbsolutePath().getParent());
-    try {
+    try (Arena arena = Arena.ofConfined()) {
       Path draft = link.resolve(scratch.getFileName());
-      int major = (entry.device() >> 8) & 0xfff;
-      int minor = (entry.device() & 0xff) | ((entry.device() >> 12) & 0xfff00);
-      switch (entry.type()) {
-        case SOCKET -> {
-          try (SocketChannel socket = SocketChannel.open(StandardProtocolFamily.UNIX)) {
-            socket.bind(UnixDomainSocketAddress.of(draft));
-          }
-        }
-        case PIPE -> run("mkfifo", draft.toString());
-        default ->
-            run(
-                "mknod",
-                draft.toString(),
-                entry.type() == BLOCK_DEVICE ? "b" : "c",
-                "" + major,
-                "" + minor);
-      }
-      String seconds = BigDecimal.valueOf(entry.attributes().modifiedNanos(), 9).toPlainString();
-      run("touch", "-c", "-d", "@" + seconds, draft.toString());
+      long name = arena.allocateFrom(draft.toString()).address();
+      call(SYS_MKNODAT, name, entry.type() | 0600, Integer.toUnsignedLong(entry.device()));
+      long seconds = Math.floorDiv(entry.attributes().modifiedNanos(), NANOS_PER_SECOND);
+      long nanos = Math.floorMod(entry.attributes().modifiedNanos(), NANOS_PER_SECOND);
+      MemorySegment times = arena.allocateFrom(JAVA_LONG, seconds, nanos, seconds, nanos);
+      call(SYS_UTIMENSAT, name, times.address(), 0);
       Files.move(draft, path, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       Files.delete(link);
@@ -51,11 +55,23 @@ final class SpecialFiles {
     }
   }
 
-  private static void run(String... command) throws IOException {
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (process.onExit().join().exitValue() != 0) {
-      throw new IOException(output.strip());
+  private static void call(long number, long name, long first, long second) throws IOException {
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment errno = arena.allocate(Linker.Option.captureStateLayout());
+      if (invoke(errno, number, name, first, second) != 0) {
+        int error = errno.get(JAVA_INT, 0);
+        throw new IOException(
+            "a socket, pipe or device can't be created: "
+                + (error == EPERM ? "Operation not permitted" : "errno " + error));
+      }
+    }
+  }
+
+  private static long invoke(MemorySegment errno, long number, long name, long first, long second) {
+    try {
+      return (long) SYSCALL.invokeExact(errno, number, AT_FDCWD, name, first, second);
+    } catch (Throwable e) {
+      throw new IllegalStateException("a call of the C library failed", e);
     }
   }
 }

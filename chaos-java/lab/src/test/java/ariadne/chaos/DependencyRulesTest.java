@@ -13,10 +13,12 @@ import ariadne.chaos.secrets.SecretSyntax;
 import ariadne.chaos.secrets.Secrets;
 import ariadne.chaos.shell.ShellText;
 import ariadne.command.BadInput;
+import ariadne.command.CLibrary;
 import ariadne.command.ChildJvm;
 import ariadne.command.FileTrees;
 import ariadne.command.FreePorts;
 import ariadne.command.Launcher;
+import ariadne.command.ProcessSignal;
 import ariadne.command.ProcessTrees;
 import ariadne.command.ShellQuotes;
 import ariadne.command.TextFile;
@@ -46,7 +48,7 @@ final class DependencyRulesTest {
   private static final String EDN = "ariadne.checker.edn";
   private static final String HISTORY = "ariadne.checker.history";
   private static final String DISK = "ariadne.disk";
-  private static final String JSON = "com.fasterxml.jackson.core..";
+  private static final String JSON = "tools.jackson.core..";
   private static final String IO = "org.apache.commons.io..";
   private static final String FAULTS = "ariadne.faults..";
   private static final String LOG = "org.apache.logging.log4j..";
@@ -56,6 +58,8 @@ final class DependencyRulesTest {
       Set.of(
           BadInput.class.getName(),
           ChildJvm.class.getName(),
+          CLibrary.class.getName(),
+          ProcessSignal.class.getName(),
           FileTrees.class.getName(),
           FreePorts.class.getName(),
           Launcher.class.getName(),
@@ -73,7 +77,7 @@ final class DependencyRulesTest {
           entry("report", List.of()),
           entry("page", uses("report", CHECKER, "org.teavm.jso")),
           entry("clock", uses("lab", IO)),
-          entry("json", List.of(JSON, "com.fasterxml.jackson.jr..")),
+          entry("json", List.of(JSON, "tools.jackson.jr..")),
           entry("tested", List.of()),
           entry("shell", List.of()),
           entry("secrets", uses("shell")),

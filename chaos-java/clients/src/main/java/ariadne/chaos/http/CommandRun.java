@@ -4,6 +4,7 @@ import ariadne.chaos.workload.BadAnswer;
 import ariadne.chaos.workload.ClientProcesses;
 import ariadne.chaos.workload.DroppedAnswers;
 import ariadne.checker.history.ReplyOutcome;
+import ariadne.command.ProcessSignal;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -151,15 +152,7 @@ final class CommandRun {
   /** Reaches the processes whose parent has exited, which are no longer descendants. */
   private static void killGroup(Process process) {
     if (!NEW_GROUP.isEmpty()) {
-      try {
-        new ProcessBuilder("/bin/sh", "-c", "kill -s KILL -- -" + process.pid())
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start()
-            .onExit()
-            .join();
-      } catch (IOException e) {
-        return; // The caller still kills the descendants.
-      }
+      ProcessSignal.KILL.sendToGroup(process.pid());
     }
   }
 }

@@ -6,6 +6,7 @@ import ariadne.chaos.lab.SystemTool;
 import ariadne.chaos.process.InterruptHandler;
 import ariadne.chaos.process.SubordinateIds;
 import ariadne.command.BadInput;
+import ariadne.command.ProcessSignal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -159,7 +160,7 @@ public final class NetworkNamespaces {
     try {
       Process child = command.inheritIO().start();
       JvmExit.addHook(new Thread(() -> stop(child), "stop the lab"));
-      InterruptHandler.onEach(() -> forwardInterrupt(child));
+      InterruptHandler.onEach(() -> ProcessSignal.INT.send(child.pid()));
       return child.waitFor();
     } catch (IOException e) {
       throw new LabException("cannot start in new namespaces: " + e.getMessage(), e);
@@ -167,10 +168,6 @@ public final class NetworkNamespaces {
       Thread.currentThread().interrupt();
       throw new LabException("interrupted while the lab ran in its namespaces", e);
     }
-  }
-
-  private static void forwardInterrupt(Process child) {
-    SystemTool.attempt(List.of("/bin/sh", "-c", "kill -INT " + child.pid()));
   }
 
   private static void stop(Process child) {

@@ -1,7 +1,7 @@
 package ariadne.chaos.network;
 
-import static ariadne.chaos.lab.CLibrary.call;
-import static ariadne.chaos.lab.CLibrary.function;
+import static ariadne.command.CLibrary.call;
+import static ariadne.command.CLibrary.function;
 
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;

@@ -1,7 +1,7 @@
 package ariadne.chaos.process;
 
-import static ariadne.chaos.lab.CLibrary.call;
-import static ariadne.chaos.lab.CLibrary.function;
+import static ariadne.command.CLibrary.call;
+import static ariadne.command.CLibrary.function;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 

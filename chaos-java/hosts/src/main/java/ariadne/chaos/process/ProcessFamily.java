@@ -1,7 +1,7 @@
 package ariadne.chaos.process;
 
 import ariadne.chaos.lab.LabException;
-import ariadne.chaos.lab.SystemTool;
+import ariadne.command.ProcessSignal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +52,9 @@ public final class ProcessFamily {
     this.name = name;
     this.mark = mark;
     this.group = group;
+    if (group.isEmpty() && watchdog != null) {
+      ProcessSignal.prepare();
+    }
   }
 
   /**
@@ -95,7 +98,7 @@ public final class ProcessFamily {
     sendKill(List.of(this));
     group.ifPresent(ControlGroup::kill);
     if (!isEmpty) {
-      signalUntilNone("KILL", killed, process -> true);
+      signalUntilNone(ProcessSignal.KILL, killed, process -> true);
     }
     killed.clear();
     isEmpty = true;
@@ -129,7 +132,7 @@ public final class ProcessFamily {
       family.group.ifPresentOrElse(
           ControlGroup::sendFreeze, () -> known.addAll(family.members(family.roots())));
     }
-    signal("STOP", known);
+    signal(ProcessSignal.STOP, known);
   }
 
   /**
@@ -157,7 +160,7 @@ public final class ProcessFamily {
     }
     Set<Long> signalled = new HashSet<>();
     signalUntilNone(
-        "STOP",
+        ProcessSignal.STOP,
         roots(),
         process -> !process.isStopped() && (signalled.add(process.pid()) || !process.isInKernel()));
   }
@@ -166,7 +169,7 @@ public final class ProcessFamily {
     if (group.isPresent()) {
       group.get().thaw();
     } else {
-      signal("CONT", members(roots()));
+      signal(ProcessSignal.CONT, members(roots()));
     }
   }
 
@@ -212,7 +215,7 @@ public final class ProcessFamily {
 
   /** Again and again, because a process may start another one before the signal reaches it. */
   private void signalUntilNone(
-      String signal, Set<Long> roots, Predicate<ProcessTable.ProcessEntry> isLeft) {
+      ProcessSignal signal, Set<Long> roots, Predicate<ProcessTable.ProcessEntry> isLeft) {
     long deadline = System.nanoTime() + TIMEOUT_NANOS;
     Set<Long> known = new HashSet<>(roots);
     while (true) {
@@ -237,12 +240,8 @@ public final class ProcessFamily {
         .collect(Collectors.joining(" "));
   }
 
-  /** A process that has ended meanwhile is no error. */
-  private static void signal(String signal, List<ProcessTable.ProcessEntry> processes) {
-    if (!processes.isEmpty()) {
-      // The shell's built-in kill: not every machine has a program of that name.
-      SystemTool.attempt(List.of("/bin/sh", "-c", "kill -s " + signal + " " + pids(processes)));
-    }
+  private static void signal(ProcessSignal signal, List<ProcessTable.ProcessEntry> processes) {
+    processes.forEach(process -> signal.send(process.pid()));
   }
 
   /**

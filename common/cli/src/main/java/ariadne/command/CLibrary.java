@@ -1,4 +1,4 @@
-package ariadne.chaos.lab;
+package ariadne.command;
 
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
@@ -7,7 +7,7 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.invoke.MethodHandle;
 
-/** Calls functions of the C library that take integers and addresses, on 64-bit Linux. */
+/** Calls functions of the C library that take integers and addresses, on a 64-bit system. */
 public final class CLibrary {
   /**
    * Five integer arguments are passed in registers, so a function may use fewer. Each further
@@ -28,7 +28,7 @@ public final class CLibrary {
     try {
       return (int) function.invokeExact(a, b, c, d, e);
     } catch (Throwable failure) {
-      throw new LabException("a call of the C library failed: " + failure, failure);
+      throw new IllegalStateException("a call of the C library failed: " + failure, failure);
     }
   }
 }
