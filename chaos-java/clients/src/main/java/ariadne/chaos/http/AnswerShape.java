@@ -63,12 +63,17 @@ final class AnswerShape {
   }
 
   boolean fits(HttpAnswer answer) {
-    if (samples.stream()
-        .filter(it -> it.isSilent() == answer.isSilent())
-        .noneMatch(it -> it.isSuccess() ? answer.isSuccess() : it.status() == answer.status())) {
-      return false;
-    } else if (samples.stream().anyMatch(sample -> sample.body().equals(answer.body()))) {
-      return true;
+    boolean hasStatus = false;
+    boolean hasBody = false;
+    for (int i = 0; i < samples.size() && !(hasStatus && hasBody); i++) {
+      HttpAnswer sample = samples.get(i);
+      hasStatus |=
+          sample.isSilent() == answer.isSilent()
+              && (sample.isSuccess() ? answer.isSuccess() : sample.status() == answer.status());
+      hasBody |= sample.body().equals(answer.body());
+    }
+    if (!hasStatus || hasBody) {
+      return hasStatus;
     }
     Map<String, Feature> features = features(answer);
     return seen.keySet().containsAll(features.keySet())
@@ -149,7 +154,7 @@ final class AnswerShape {
     String key = answer.request().key();
     String body =
         QUOTED_BASE64
-            .matcher(answer.abridged())
+            .matcher(answer.compared())
             .replaceAll(it -> Matcher.quoteReplacement(decodedIfData(it.group(), key)));
     body = ELEMENTS.matcher(body).replaceAll("1");
     for (String value : List.of(answer.request().value(), answer.request().old())) {

@@ -11,26 +11,68 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * A complete answer, and the values of the request that it answers.
- *
- * @param isOfCommand whether the body is a command's output, with a {@link CommandStatus}
- */
-record HttpAnswer(
-    int status,
-    String body,
-    RequestValues request,
-    Map<String, String> headers,
-    boolean isOfCommand) {
+/** A complete answer, and the values of the request that it answers. Any thread may use it. */
+final class HttpAnswer {
   private static final int SHOWN_CHARS = 200;
 
   /** The length of the start of an error page that an {@link AnswerShape} compares. */
   private static final int PAGE_CHARS = 4_000;
 
+  /** Of a long error in JSON, so much of each string and of each array counts. */
+  private static final int STRING_CHARS = 1_000;
+
+  private static final int ARRAY_ELEMENTS = 20;
+
   private static final Pattern SPACES = Pattern.compile("[\\s\\p{Cc}]+");
+
+  private final int status;
+  private final String body;
+  private final RequestValues request;
+  private final Map<String, String> headers;
+  private final boolean isOfCommand;
+
+  // Each is null until it is needed.
+  private String abridged;
+  private String shown;
 
   HttpAnswer(int status, String body, RequestValues request, Map<String, String> headers) {
     this(status, body, request, headers, false);
+  }
+
+  /**
+   * @param isOfCommand whether the body is a command's output, with a {@link CommandStatus}
+   */
+  HttpAnswer(
+      int status,
+      String body,
+      RequestValues request,
+      Map<String, String> headers,
+      boolean isOfCommand) {
+    this.status = status;
+    this.body = body;
+    this.request = request;
+    this.headers = headers;
+    this.isOfCommand = isOfCommand;
+  }
+
+  int status() {
+    return status;
+  }
+
+  String body() {
+    return body;
+  }
+
+  RequestValues request() {
+    return request;
+  }
+
+  Map<String, String> headers() {
+    return headers;
+  }
+
+  boolean isOfCommand() {
+    return isOfCommand;
   }
 
   /** Whether a command failed and said why. Tools fail silently for all kinds of reasons. */
@@ -66,11 +108,26 @@ record HttpAnswer(
         .map(Object::toString);
   }
 
-  /** The body, but only the start of an error page that is no JSON. */
-  String abridged() {
+  /** What a shape compares: the body, but only the start of an error page that is no JSON. */
+  String compared() {
     return isSuccess() || body.length() <= PAGE_CHARS || JsonValues.isJson(body)
         ? body
         : body.substring(0, PAGE_CHARS);
+  }
+
+  /**
+   * What names a row: the body, but only the start of a long error, or of each string and array in
+   * its JSON.
+   */
+  String abridged() {
+    if (abridged == null) {
+      abridged =
+          isSuccess() || body.length() <= PAGE_CHARS
+              ? body
+              : JsonValues.abridged(body, STRING_CHARS, ARRAY_ELEMENTS)
+                  .orElseGet(() -> body.substring(0, PAGE_CHARS));
+    }
+    return abridged;
   }
 
   /** The texts of the body, without the names of JSON fields and without the key. */
@@ -87,12 +144,15 @@ record HttpAnswer(
 
   /** On one line, for people. */
   String shown() {
-    return shown(Secrets::mask);
+    if (shown == null) {
+      shown = shown(Secrets::mask);
+    }
+    return shown;
   }
 
   /** The same with its secrets, for a decision that depends on its words. */
   String unmasked() {
-    return shown(UnaryOperator.identity());
+    return Secrets.areKnown() ? shown(UnaryOperator.identity()) : shown();
   }
 
   private String shown(UnaryOperator<String> mask) {

@@ -6,7 +6,9 @@ import ariadne.chaos.workload.AnswerTable;
 import ariadne.chaos.workload.SeenAnswer;
 import ariadne.chaos.workload.SeenAnswer.AnswerEvidence;
 import ariadne.chaos.workload.SeenAnswer.AnswerMeaning;
+import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
@@ -22,7 +24,15 @@ final class HttpAnswers {
 
   private record CalibratedAnswer(String request, AnswerMeaning meaning, AnswerShape shape) {}
 
+  /** All that the row of an answer with a new shape depends on, unless that quotes its request. */
+  private record RepeatedAnswer(
+      String request, int status, String body, AnswerMeaning meaning, AnswerEvidence evidence) {}
+
+  private static final int MAX_REPEATED = 1_000;
+  private static final int MAX_REPEATED_CHARS = 10_000;
+
   private final HttpApi api;
+  private final Map<RepeatedAnswer, Integer> repeated = new ConcurrentHashMap<>();
   private final AnswerTable table = new AnswerTable();
   private final Map<CalibratedAnswer, Integer> calibrated = new ConcurrentHashMap<>();
 
@@ -77,14 +87,29 @@ final class HttpAnswers {
 
   /** Returns the row of any other answer. It takes the shape of an absence or mismatch it fits. */
   int add(String request, HttpAnswer answer, AnswerMeaning meaning, AnswerEvidence evidence) {
-    String shape =
+    Optional<String> shape =
         calibrated.keySet().stream()
             .filter(it -> it.meaning != AnswerMeaning.SUCCESS && api.isLike(answer, it.shape))
             .map(it -> it.shape.name())
-            .sorted()
-            .findFirst()
-            .orElseGet(() -> AnswerShape.nameOf(answer));
-    return add(request, shape, answer, meaning, evidence);
+            .min(Comparator.naturalOrder());
+    if (shape.isPresent()) {
+      return add(request, shape.get(), answer, meaning, evidence);
+    }
+    String body = answer.abridged();
+    RepeatedAnswer key = new RepeatedAnswer(request, answer.status(), body, meaning, evidence);
+    boolean mayRepeat = body.length() <= MAX_REPEATED_CHARS && !answer.request().isQuotedBy(body);
+    Integer known = mayRepeat ? repeated.get(key) : null;
+    if (known != null) {
+      return known;
+    }
+    int row = add(request, AnswerShape.nameOf(answer), answer, meaning, evidence);
+    if (repeated.size() >= MAX_REPEATED) {
+      repeated.clear();
+    }
+    if (mayRepeat) {
+      repeated.put(key, row);
+    }
+    return row;
   }
 
   private int add(
@@ -119,7 +144,10 @@ final class HttpAnswers {
   }
 
   boolean isInDoubt(int row) {
-    AnswerRules rules = rules();
-    return rules.doubt(rules.rows().get(row)).isPresent();
+    return table.isInDoubt(row);
+  }
+
+  boolean isError(int row) {
+    return table.isError(row);
   }
 }

@@ -135,7 +135,7 @@ final class HttpDatabase implements Database {
 
   private Reply found(int row, String value) {
     answerRow = row;
-    return answers.rules().isError(row)
+    return answers.isError(row)
         ? ErrorReplies.refusal(rawAnswer)
         : new Reply(ReplyStatus.OK, value, "");
   }
@@ -148,7 +148,7 @@ final class HttpDatabase implements Database {
             answer,
             isEmpty ? AnswerMeaning.EMPTY : AnswerMeaning.NO_VALUE,
             AnswerEvidence.NONE);
-    if (answers.rules().isError(answerRow)) {
+    if (answers.isError(answerRow)) {
       return ErrorReplies.refusal(rawAnswer);
     }
     return drop(
@@ -262,7 +262,7 @@ final class HttpDatabase implements Database {
     }
     noted(answer);
     answerRow = answers.calibrated(SeenAnswer.CAS, AnswerMeaning.MISMATCH, known.mismatch());
-    return answers.rules().isError(answerRow)
+    return answers.isError(answerRow)
         ? ErrorReplies.refusal(rawAnswer)
         : new Reply(ReplyStatus.MISMATCH_VALUE_LOST, null, "");
   }

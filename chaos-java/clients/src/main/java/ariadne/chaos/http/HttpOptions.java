@@ -198,8 +198,8 @@ public final class HttpOptions implements ClientKind {
 
   /** On any other path, DELETE might remove more than one key. */
   private static String usualDelete(RequestKind write) {
-    return write instanceof RequestTemplate http && http.path().matches("[^?#{]*\\{key}")
-        ? "DELETE " + http.path()
+    return write instanceof RequestTemplate http && http.path().text().matches("[^?#{]*\\{key}")
+        ? "DELETE " + http.path().text()
         : "none";
   }
 

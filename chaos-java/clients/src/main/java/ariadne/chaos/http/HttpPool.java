@@ -42,7 +42,7 @@ final class HttpPool {
   }
 
   /** Returns null if there is no idle connection to the node. */
-  HttpLink take(URI node) {
+  HttpLink take(String node) {
     HttpLink link = idleTo(node).pollFirst();
     for (; link != null && !link.isUsable(); link = idleTo(node).pollFirst()) {
       link.discard();
@@ -50,30 +50,31 @@ final class HttpPool {
     return link;
   }
 
-  void release(URI node, HttpLink link) {
+  void release(String node, HttpLink link) {
     idleTo(node).addFirst(link);
   }
 
-  private Deque<HttpLink> idleTo(URI node) {
-    return idle.computeIfAbsent(node.getRawAuthority(), address -> new ConcurrentLinkedDeque<>());
+  private Deque<HttpLink> idleTo(String node) {
+    return idle.computeIfAbsent(node, address -> new ConcurrentLinkedDeque<>());
   }
 
   /** Opens a connection. The Host header is for SNI, and the variables for the TLS files. */
-  HttpLink open(URI node, String host, Map<String, String> variables, long deadlineNanos)
+  HttpLink open(String node, String host, Map<String, String> variables, long deadlineNanos)
       throws NoHttpAnswer, IOException {
     SSLContext context = tls(variables);
+    URI uri = URI.create("//" + node);
     SocketChannel channel = SocketChannel.open();
     Socket socket = channel.socket();
     SocketDeadline deadline = new SocketDeadline(socket, deadlineNanos);
     try (deadline) {
-      socket.connect(new InetSocketAddress(node.getHost(), node.getPort()), CONNECT_MILLIS);
+      socket.connect(new InetSocketAddress(uri.getHost(), uri.getPort()), CONNECT_MILLIS);
       socket.setTcpNoDelay(true);
       if (context == null) {
         return new HttpLink(channel, socket);
       }
       SSLSocket secure =
           (SSLSocket)
-              context.getSocketFactory().createSocket(socket, node.getHost(), node.getPort(), true);
+              context.getSocketFactory().createSocket(socket, uri.getHost(), uri.getPort(), true);
       Matcher name = DNS_NAME.matcher(host);
       if (name.matches()) {
         SSLParameters parameters = secure.getSSLParameters();
@@ -86,7 +87,7 @@ final class HttpPool {
       SocketDeadline.discard(socket);
       throw new NoHttpAnswer(
           "no connection to "
-              + node.getRawAuthority()
+              + node
               + (e instanceof SSLException ? " by TLS: " + e.getMessage() : ""),
           false);
     }

@@ -11,8 +11,15 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** One kind of HTTP request. */
-record RequestTemplate(String method, String path, String body) implements RequestKind {
+/**
+ * One kind of HTTP request.
+ *
+ * @param contentType the type that fits the body; empty without one
+ */
+record RequestTemplate(
+    String source, String method, PreparedText path, PreparedText body, String contentType)
+    implements RequestKind {
+  private static final String FORM_TYPE = "application/x-www-form-urlencoded";
   private static final Pattern FORM = Pattern.compile("[\\w.-]+=[^\\s]*");
   private static final Pattern BRACED = Pattern.compile("\\{(lab:)?[\\w-]+}");
 
@@ -42,7 +49,13 @@ record RequestTemplate(String method, String path, String body) implements Reque
               + "\": its path has a character that must be percent-encoded"
               + unknownPlaceholder(words[1]).map(advice -> "; " + advice).orElse(""));
     }
-    return new RequestTemplate(words[0], words[1], words.length == 3 ? words[2] : "");
+    String body = words.length == 3 ? words[2] : "";
+    return new RequestTemplate(
+        String.join(" ", words),
+        words[0],
+        new PreparedText(words[1].split("#", 2)[0]),
+        new PreparedText(body),
+        typeOf(body));
   }
 
   /** Advice about a word in braces that looks like a placeholder, but is none. */
@@ -54,33 +67,22 @@ record RequestTemplate(String method, String path, String body) implements Reque
         : Optional.empty();
   }
 
-  /** The type that fits the body; empty without one. */
-  Optional<String> contentType() {
+  private static String typeOf(String body) {
     String sample = PLACEHOLDER.matcher(body).replaceAll("1");
     if (sample.isEmpty()) {
-      return Optional.empty();
+      return "";
     }
-    return Optional.of(
-        "{[\"".indexOf(sample.charAt(0)) >= 0 && JsonValues.isJson(sample)
-            ? "application/json"
-            : isForm() ? "application/x-www-form-urlencoded" : "text/plain");
-  }
-
-  @Override
-  public String source() {
-    return (method + " " + path + " " + body).strip();
-  }
-
-  private boolean isForm() {
-    return FORM.matcher(body).matches();
+    return "{[\"".indexOf(sample.charAt(0)) >= 0 && JsonValues.isJson(sample)
+        ? "application/json"
+        : FORM.matcher(body).matches() ? FORM_TYPE : "text/plain";
   }
 
   String path(RequestValues values) {
-    return values.fill(path, RequestTemplate::encoded);
+    return path.fill(values, RequestTemplate::encoded);
   }
 
   String body(RequestValues values) {
-    return values.fill(body, isForm() ? RequestTemplate::encoded : text -> text);
+    return body.fill(values, contentType.equals(FORM_TYPE) ? RequestTemplate::encoded : it -> it);
   }
 
   private static String encoded(String text) {

@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -48,9 +47,14 @@ record RequestValues(
         : Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
   }
 
+  /** Whether a text has the key or a value. */
+  boolean isQuotedBy(String text) {
+    return text.contains(key)
+        || (!old.isEmpty() && text.contains(old))
+        || (!value.isEmpty() && text.contains(value));
+  }
+
   String fill(String text, UnaryOperator<String> encoding) {
-    return PLACEHOLDER
-        .matcher(text)
-        .replaceAll(found -> Matcher.quoteReplacement(encoding.apply(of(found))));
+    return new PreparedText(text).fill(this, encoding);
   }
 }

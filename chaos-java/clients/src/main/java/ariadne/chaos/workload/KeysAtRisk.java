@@ -1,10 +1,10 @@
 package ariadne.chaos.workload;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 
 /**
  * The keys whose updates were acknowledged last. A new leader is most likely to lack those before
@@ -35,8 +35,12 @@ final class KeysAtRisk {
     }
 
     Acknowledgements plus(Object key, long nanos) {
-      List<Object> keys =
-          Stream.concat(Stream.of(key), latest.stream()).distinct().limit(KEYS).toList();
+      List<Object> keys = new ArrayList<>(latest);
+      keys.remove(key);
+      keys.addFirst(key);
+      if (keys.size() > KEYS) {
+        keys.removeLast();
+      }
       return isOutage(nanos)
           ? new Acknowledgements(keys, nanos, latest, nanos)
           : new Acknowledgements(keys, nanos, beforeOutage, recoveredNanos);

@@ -3,6 +3,7 @@ package ariadne.chaos.workload;
 import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.checker.history.Op;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -140,11 +141,12 @@ public final class LargeValues {
 
   /** The digits are random, so that a store which compresses still writes much. */
   private static String text(long value, int bytes) {
-    StringBuilder text = new StringBuilder(bytes).append(HEAD + value);
-    new SplittableRandom(value)
-        .ints(bytes - HEAD_CHARS, '0', '9' + 1)
-        .forEach(text::appendCodePoint);
-    return text.toString();
+    byte[] digits = new byte[bytes - HEAD_CHARS];
+    new SplittableRandom(value).nextBytes(digits);
+    for (int i = 0; i < digits.length; i++) {
+      digits[i] = (byte) ('0' + ((digits[i] & 0xff) * 10 >> 8));
+    }
+    return (HEAD + value) + new String(digits, StandardCharsets.ISO_8859_1);
   }
 
   /**

@@ -19,7 +19,11 @@ public final class StoredValues {
 
   /** Whether a workload may have written this text. */
   public static boolean isValue(String text) {
-    return (!text.isEmpty() && text.chars().allMatch(it -> it >= '0' && it <= '9'))
+    int digits = 0;
+    while (digits < text.length() && text.charAt(digits) >= '0' && text.charAt(digits) <= '9') {
+      digits++;
+    }
+    return (digits > 0 && digits == text.length())
         || COMPOUND.matcher(text).matches()
         || AppendedElements.areAll(text);
   }

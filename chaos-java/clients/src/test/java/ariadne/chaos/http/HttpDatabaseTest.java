@@ -325,6 +325,18 @@ final class HttpDatabaseTest {
             new AnswerShape(List.of(new HttpAnswer(500, json.formatted("gone"), request, Map.of())))
                 .fits(new HttpAnswer(500, json.formatted("busy"), request, Map.of())))
         .isFalse();
+    String frames = "[" + "\"a frame\",".repeat(1_000) + "\"%s\"]";
+    assertThat(
+            new AnswerShape(
+                    List.of(new HttpAnswer(500, frames.formatted("gone"), request, Map.of())))
+                .fits(new HttpAnswer(500, frames.formatted("busy"), request, Map.of())))
+        .isFalse();
+  }
+
+  @Test
+  void theFragmentOfAPathIsNotSent() {
+    assertThat(RequestTemplate.parse("GET /{key}?a#b").path(new RequestValues("k#", "", "")))
+        .isEqualTo("/k%23?a");
   }
 
   /** Such an answer ends with its connection, so half of it looks like a whole one. */

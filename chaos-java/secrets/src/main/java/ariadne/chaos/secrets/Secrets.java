@@ -329,7 +329,9 @@ public final class Secrets {
 
   /** Replaces each secret in a message, and each piece of one, by asterisks. Null stays null. */
   public static String mask(String text) {
-    return text == null ? null : masked(text, KnownSecrets.find(text, Rarity.COMMON, List.of()));
+    return text == null || !areKnown()
+        ? text
+        : masked(text, KnownSecrets.find(text, Rarity.COMMON, List.of()));
   }
 
   /** The same for a log, which may also name secrets that the lab has not seen. */
