@@ -89,7 +89,7 @@
   (let [{:keys [ops end failovers] :as result} (played {:open-ended? true})
         [scenarios later] (split-with #(not= "blackout" (:scenario %)) (filter :step ops))
         asleep (filter #(= "sleep" (:scenario %)) scenarios)]
-    (is (= {:happened 16, :impossible 1} (frequencies (vals (outcomes result)))))
+    (is (= {:happened 17, :impossible 1} (frequencies (vals (outcomes result)))))
     (is (= {:valid? true} (:verdict result)))
     (is (= [:drift-clock :pause :start-partition :resume :reset-clock] (map :f asleep)))
     (testing "the leader sleeps, and it wakes after the election"
@@ -100,8 +100,8 @@
       (is (some #(= :read (:f %)) ops)))
     (is (< 3 (count (filter #(and (= :start-partition (:f %)) (nil? (:scenario %))) later))))
     (is (< 10 failovers))
-    (testing "15 s of failovers follow the scenarios"
-      (is (<= 15 (seconds (- end (:time (last (filter :scenario ops))))) 18)))))
+    (testing "15 to 22 s of failovers follow the scenarios"
+      (is (<= 15 (seconds (- end (:time (last (filter :scenario ops))))) 25)))))
 
 (deftest a-pass-needs-no-replaced-file
   (let [result (played {:open-ended? true, :cluster {:keeps-files? true}})]

@@ -222,7 +222,7 @@ enum Mutant {
       MutantFactory.store(OldMembersStore::new)),
   HASTY_READS(
       "reads are answered before the snapshot that they wait for",
-      LabResult.NEEDS_SNAPSHOTS,
+      LabResult.BY_CHANCE,
       MutantFactory.store(HastyReadsStore::new)),
   DELETED_COUNTS(
       "a deleted key counts in the quota for ever",

@@ -34,7 +34,8 @@ record UnreachedParts(JudgedTest test, Set<FaultKind> injected, ClientTotals cli
 
   private static final List<StorePart> PARTS =
       List.of(
-          new StorePart("snapshots", SNAPSHOT_SCENARIOS, UnreachedParts::snapshots),
+          new StorePart(
+              "snapshots", List.of("snapshot", "catch-up", "laggard"), UnreachedParts::snapshots),
           new StorePart("retries", List.of("resend"), UnreachedParts::retries),
           new StorePart("clean stops", List.of("rolling"), UnreachedParts::cleanStops),
           new StorePart("large values", List.of(), UnreachedParts::largeValues),

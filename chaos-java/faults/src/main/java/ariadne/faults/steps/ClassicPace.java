@@ -39,6 +39,9 @@ public final class ClassicPace implements ScenarioSource {
   /** A test that runs on has at least this long for the failovers after the scenarios. */
   private static final long MIN_FAILOVERS_MILLIS = 15_000;
 
+  /** It has up to this long for the moves that the scenarios lack. */
+  private static final long MAX_FAILOVERS_MILLIS = 22_000;
+
   /** After so many timeouts and no failover, the store is presumed to wait for all its nodes. */
   private static final int MAX_FULL_TIMEOUTS = 1;
 
@@ -65,6 +68,7 @@ public final class ClassicPace implements ScenarioSource {
   private final long lastStartMillis;
 
   private boolean isPlaying = true;
+  private long playedMillis;
   private boolean mayHold;
   private boolean isHolding;
   private boolean wasStuck;
@@ -218,7 +222,11 @@ public final class ClassicPace implements ScenarioSource {
   @Override
   public void onPoll(long nowMillis) {
     if (isPlaying) {
+      playedMillis = nowMillis;
       length.runOnUntil(nowMillis + minSequelMillis);
+    } else if (sequel.filter(FailoverMoves::playsLackingMoves).isPresent()) {
+      length.runOnUntil(
+          Math.min(nowMillis + TestLength.NOTICE_MILLIS, playedMillis + MAX_FAILOVERS_MILLIS));
     }
   }
 

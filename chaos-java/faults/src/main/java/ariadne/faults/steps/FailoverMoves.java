@@ -39,13 +39,16 @@ public final class FailoverMoves implements ScenarioSource {
   private static final long STRETCH_MILLIS = 5_000;
 
   private static final long MAX_CUT_MILLIS = 20_000;
-  private static final long FIRST_CUT_DUE_MILLIS = 40_000;
+  private static final long FIRST_CUT_DUE_MILLIS = 30_000;
 
   /** A long cut is followed by the next after this multiple of its length. */
   private static final int CUT_PERIOD = 9;
 
   /** A store that has not failed over gets at least this long for an event. */
   private static final long SHORT_TIMEOUT_MILLIS = 2_000;
+
+  /** A longer time after a write fills the logs, which slow elections do not make harder. */
+  private static final long MAX_SCALED_MILLIS = 2_000;
 
   private record DrawnMove(int position, List<WrittenStep> steps, Set<FaultKind> kinds) {
     long newKinds(Set<FaultKind> had) {
@@ -63,6 +66,8 @@ public final class FailoverMoves implements ScenarioSource {
   private boolean isSequel;
   private boolean hasMeasured;
   private boolean hasReshuffled;
+  private boolean playsLackingMoves;
+  private int dealt;
   private int sweeps;
   private int unnoticed;
 
@@ -92,11 +97,12 @@ public final class FailoverMoves implements ScenarioSource {
       cutDueMillis = nowMillis + Math.min(FIRST_CUT_DUE_MILLIS, leftMillis - 3 * cutMillis);
       cutMillis += leftMillis >= 30_000 && random.nextInt(4) == 0 ? STRETCH_MILLIS : 0;
     }
-    if (deck.isEmpty() || (meter.timeouts() > 0 && !hasReshuffled)) {
-      hasReshuffled =
-          meter.timeouts() > 0; // The timeout may have cut the only move of a kind short.
+    // A timeout may have cut the only move of a kind short.
+    if (deck.isEmpty() || (meter.timeouts() > 0 && !hasReshuffled && dealt > 0)) {
       shuffle();
     }
+    hasReshuffled = meter.timeouts() > 0;
+    playsLackingMoves = isSequel && dealt < LACKING_MOVES && meter.suggestsFailovers();
     Set<FaultKind> had = player.injectedKinds();
     boolean isUrgent = deck.stream().anyMatch(it -> it.newKinds(had) > 0);
     unnoticed = meter.isDisturbable() ? 0 : unnoticed + 1;
@@ -107,7 +113,7 @@ public final class FailoverMoves implements ScenarioSource {
       hasMeasured = true; // The first failover is undisturbed, so that the waits can scale with it.
       steps.addAll(
           limits.adapt(StepScript.stepsOf("step isolate minority until write + 0.3"), random));
-    } else if (nowMillis >= cutDueMillis && !isUrgent) {
+    } else if (nowMillis >= cutDueMillis && !isUrgent && !playsLackingMoves) {
       steps.addAll(
           cut("minority", meter.isBlockable() ? Math.min(cutMillis, spareMillis) : cutMillis));
       cutDueMillis = nowMillis + CUT_PERIOD * cutMillis;
@@ -115,7 +121,7 @@ public final class FailoverMoves implements ScenarioSource {
     } else if (unnoticed > JOINED_MOVES && !isUrgent) {
       steps.addAll(sweep());
     } else {
-      int joined = isSequel && deck.size() == moves.size() ? LACKING_MOVES : JOINED_MOVES;
+      int joined = isSequel && dealt == 0 ? LACKING_MOVES : JOINED_MOVES;
       int count = meter.suggestsFailovers() ? joined : 1;
       for (int i = 0; i < count && !deck.isEmpty(); i++) {
         deal(had).forEach(step -> steps.add(scaled(step, meter)));
@@ -128,6 +134,11 @@ public final class FailoverMoves implements ScenarioSource {
   void followScenarios() {
     isSequel = true;
     deck.sort(Comparator.comparingInt(DrawnMove::position));
+  }
+
+  /** Whether the moves that the scenarios lack are being played, on a store that fails over. */
+  boolean playsLackingMoves() {
+    return playsLackingMoves;
   }
 
   private void shuffle() {
@@ -158,6 +169,7 @@ public final class FailoverMoves implements ScenarioSource {
   private List<WrittenStep> deal(Set<FaultKind> had) {
     DrawnMove move = Collections.max(deck, Comparator.comparingLong(it -> it.newKinds(had)));
     deck.remove(move);
+    dealt++;
     had.addAll(move.kinds);
     return move.steps;
   }
@@ -170,6 +182,8 @@ public final class FailoverMoves implements ScenarioSource {
       return step.withEnd(StepEnd.after(meter.failoverMillis()));
     } else if (end.trigger() == StepTrigger.WRITE && faults.isOneWay()) {
       return step.withEnd(StepEnd.after(2 * meter.failoverMillis()));
+    } else if (end.trigger() == StepTrigger.WRITE && end.lingerMillis() > MAX_SCALED_MILLIS) {
+      return step;
     }
     return step.withEnd(
         end.scaled((double) meter.failoverMillis() / StepMeter.USUAL_FAILOVER_MILLIS));

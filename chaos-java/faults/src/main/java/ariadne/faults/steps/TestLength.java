@@ -15,7 +15,7 @@ public final class TestLength {
   private static final long PORTION_MILLIS = 20_000;
 
   /** The end moves this long before it is reached, so that no client has stopped yet. */
-  private static final long NOTICE_MILLIS = 2_000;
+  static final long NOTICE_MILLIS = 2_000;
 
   private final long boundMillis;
   private final long usualBoundMillis;

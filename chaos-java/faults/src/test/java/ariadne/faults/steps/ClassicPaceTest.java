@@ -84,10 +84,23 @@ final class ClassicPaceTest {
     List<SeenStep> sequel = cluster.steps.stream().filter(it -> it.millis() > lastMillis).toList();
     List<SeenStep> beforeCut =
         IntStream.range(0, sequel.size() - 1)
-            .takeWhile(i -> sequel.get(i + 1).millis() - sequel.get(i).millis() < 4_000)
+            .takeWhile(i ->
+                !sequel.get(i).step().loads().isEmpty()
+                    || sequel.get(i + 1).millis() - sequel.get(i).millis() < 4_000)
             .mapToObj(sequel::get)
             .toList();
     assertThat(beforeCut).anyMatch(it -> it.step().pausesWrites());
+  }
+
+  @Test
+  void aSlowerStoreGetsMoreTimeForThoseMovesButNotMuchMore() {
+    ModelCluster cluster = new ModelCluster(5, ModelStore.ELECTS);
+    cluster.failoverMillis = 1_100;
+    TestLength length = new TestLength(30_000, true);
+    ClassicTest pace = play(cluster, limits(5, ALL), length);
+
+    long lastMillis = pace.results().getLast().endMillis();
+    assertThat(length.endMillis() - lastMillis).isBetween(18_000L, 24_000L);
   }
 
   @Test
@@ -189,7 +202,7 @@ final class ClassicPaceTest {
     ClassicTest pace = play(new ModelCluster(5, ModelStore.ELECTS), limits(5, ALL), length);
 
     assertThat(named(pace, ScenarioOutcome.HAPPENED)).hasSameSizeAs(ClassicPace.BASIC);
-    assertThat(length.endMillis()).isBetween(30_000L, 45_000L);
+    assertThat(length.endMillis()).isBetween(30_000L, 55_000L);
   }
 
   @Test
