@@ -166,8 +166,17 @@ public final class Doubts {
   /** The requests of a running test that show what its nodes do. One in doubt shows nothing. */
   public static List<RecordedRequest> clearRequestsSoFar(
       List<Op> ops, AnswerRules rules, List<String> clientNodes) {
-    return clearRequests(
-        rules.rows().isEmpty() ? ops : appliedSoFar(ops, rules, List.of()), clientNodes);
+    return clearRequests(isPlain(rules) ? ops : appliedSoFar(ops, rules, List.of()), clientNodes);
+  }
+
+  /** Whether no history can change the meaning of these answers, apart from those of dead nodes. */
+  private static boolean isPlain(AnswerRules rules) {
+    return rules.rows().stream()
+        .noneMatch(it ->
+            MAY_BE_READ.contains(it.meaning())
+                || (it.meaning() == AnswerMeaning.ABSENT && it.evidence() != AnswerEvidence.STATED)
+                || rules.errorLike(it).isPresent()
+                || rules.doubt(it).isPresent());
   }
 
   /** The requests whose answers are not in doubt. */

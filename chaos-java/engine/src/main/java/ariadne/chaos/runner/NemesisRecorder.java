@@ -400,7 +400,9 @@ final class NemesisRecorder implements NemesisListener {
 
   @Override
   public boolean isWorking(NemesisEvent start) {
-    return procedures.containsKey(start) && procedures.get(start).isWorking();
+    return hasProcedure(start.fault())
+        && procedures.containsKey(start)
+        && procedures.get(start).isWorking();
   }
 
   /** Whether a fault is active that should not be cut short. */

@@ -44,6 +44,8 @@ import java.util.Set;
 
 /** Copies the state of the processes, the clients and the machine into the journal. Thread-safe. */
 final class RoundObserver {
+  private static final long HOST_PERIOD_NANOS = 1_000_000_000;
+
   private final RunningRound round;
   private final Lab lab;
   private final RoundJournal journal;
@@ -55,6 +57,8 @@ final class RoundObserver {
 
   /** The states that the journal has, without the details that change all the time. */
   private final Set<Object> noted = new HashSet<>();
+
+  private long hostDueNanos = System.nanoTime();
 
   RoundObserver(RunningRound round, RoundRuns runs, List<LogCopier> copiers, StallMeter stalls) {
     this.stalls = stalls;
@@ -73,6 +77,7 @@ final class RoundObserver {
     if (journal.has(ClusterTotals.class)) {
       return;
     }
+    int before = noted.size();
     for (NodeRun run : runs.of(lab::runsSoFar, round.clock())) {
       note(
           List.of(run.node(), run.startNanos(), run.end(), run.listeningNanos(), run.panics()),
@@ -80,6 +85,11 @@ final class RoundObserver {
     }
     AnswerRules answers = round.cluster().answers();
     note(answers.rows().size(), answers);
+    // The machine's state may explain the end of a process, so it must be as new as that.
+    if (!host.wasDiskFull() && noted.size() == before && System.nanoTime() - hostDueNanos < 0) {
+      return;
+    }
+    hostDueNanos = System.nanoTime() + HOST_PERIOD_NANOS;
     HostState state = host(false);
     note(
         List.of(state.oomKills(), state.unseenSyncs(), state.fullDiskNanos(), state.stalls()),

@@ -4,6 +4,7 @@ import ariadne.chaos.cluster.TestClock;
 import ariadne.chaos.report.TimeSpan;
 import ariadne.chaos.service.LabDelays;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -57,8 +58,12 @@ final class StallMeter implements AutoCloseable {
 
   /** The stalls between these times, including one that still lasts. Does not block. */
   LabDelays between(long fromNanos, long toNanos) {
+    Optional<TimeSpan> current = overdue(clock.getAsLong());
+    if (current.isEmpty() && (stalls.isEmpty() || stalls.getLast().endNanos() < fromNanos)) {
+      return new LabDelays(List.of()); // The usual answer, for each acknowledged write.
+    }
     Map<Long, TimeSpan> byStart = new TreeMap<>();
-    overdue(clock.getAsLong()).ifPresent(stall -> byStart.put(stall.startNanos(), stall));
+    current.ifPresent(stall -> byStart.put(stall.startNanos(), stall));
     for (TimeSpan stall : stalls.reversed()) {
       if (stall.endNanos() < fromNanos) {
         break;

@@ -51,6 +51,7 @@ final class WorkerTest {
   /** How long the history was when each operation was executed. */
   private final List<Integer> lengths = new ArrayList<>();
 
+  private boolean refusesWrites;
   private boolean openFails;
   private boolean closeFails;
   private boolean isReusable;
@@ -112,6 +113,17 @@ final class WorkerTest {
 
     assertThat(completions()).extracting(Op::f).containsOnly(kinds.split(" "));
     assertThat(completions()).hasSizeBetween(42 * perSecond, 58 * perSecond);
+  }
+
+  @Test
+  void aNodeThatRefusesGetsNoBurst() {
+    refusesWrites = true;
+    Workload register = Workloads.named("register", 15);
+    new Worker(0, plan(240), register, Client::new, recorder, clock, () -> 50 * SECOND)
+        .withLoad(() -> LoadMix.WRITES, () -> 1)
+        .run();
+
+    assertThat(completions()).hasSizeBetween(42 * 16, 58 * 16);
   }
 
   /** Else others could see a write before it began. */
@@ -388,6 +400,9 @@ final class WorkerTest {
 
     @Override
     public Reply put(String key, String value) {
+      if (refusesWrites) {
+        return Reply.declined("no leader");
+      }
       throw new UnsupportedOperationException();
     }
 

@@ -12,6 +12,18 @@ public record DirectedLink(String from, String to) implements Comparable<Directe
     return new DirectedLink(to, from);
   }
 
+  // The relay looks up a link for each packet, and the generated methods are slow in the C1
+  // compiler.
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof DirectedLink link && from.equals(link.from) && to.equals(link.to);
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * from.hashCode() + to.hashCode();
+  }
+
   @Override
   public int compareTo(DirectedLink other) {
     int bySender = from.compareTo(other.from);

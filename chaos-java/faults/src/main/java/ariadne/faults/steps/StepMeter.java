@@ -29,6 +29,7 @@ final class StepMeter {
   private final LongBinaryOperator labDelayMillis;
 
   private FailoverStep step = FailoverStep.REST;
+  private boolean isResting = true;
   private long isolatedMillis;
   private boolean hasRecovered;
 
@@ -86,6 +87,7 @@ final class StepMeter {
     // A power cut that waits for its moment may follow the last write of its step.
     isRestarting |= step.needsRestarts() || next.needsRestarts();
     step = next;
+    isResting = next.equals(FailoverStep.REST);
   }
 
   /** Without a write, only a long enough wait says anything. */
@@ -104,7 +106,7 @@ final class StepMeter {
 
   /** Whether the cluster has no fault, has settled, and acknowledges writes. */
   boolean isCalm(long nowMillis) {
-    return step.equals(FailoverStep.REST)
+    return isResting
         && nowMillis - isolatedMillis >= SETTLE_MILLIS
         && hasRecovered
         && nowMillis - lastWriteMillis < unusualMillis;

@@ -18,7 +18,6 @@ final class TrafficCentre {
 
   void add(DirectedLink link, int bytes) {
     messages.merge(link, 1, Integer::sum);
-    messages.merge(link.reversed(), 1, Integer::sum);
     sentBytes.merge(link.from(), (long) bytes, Long::sum);
   }
 
@@ -38,7 +37,9 @@ final class TrafficCentre {
   private int quietest(String node, List<String> connected) {
     return connected.stream()
         .filter(peer -> !peer.equals(node))
-        .mapToInt(peer -> messages.getOrDefault(new DirectedLink(node, peer), 0))
+        .map(peer -> new DirectedLink(node, peer))
+        .mapToInt(
+            link -> messages.getOrDefault(link, 0) + messages.getOrDefault(link.reversed(), 0))
         .min()
         .orElse(0);
   }

@@ -18,7 +18,7 @@ public final class NodeWallClock {
   /** For a process that can't be changed: not again at once. */
   private static final long RETRY_NANOS = 500_000_000;
 
-  static final long UNSKEWED_PERIOD_NANOS = 200_000_000;
+  static final long UNSKEWED_PERIOD_NANOS = 1_000_000_000;
   private static final long STEADY_PERIOD_NANOS = 10_000_000;
   private static final long STARTING_PERIOD_NANOS = 2_000_000;
 

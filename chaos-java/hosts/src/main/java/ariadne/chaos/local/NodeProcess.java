@@ -201,7 +201,7 @@ final class NodeProcess {
   }
 
   private void watchWorkers(Process started) {
-    try (WorkerWatch workers = new WorkerWatch(started.pid(), () -> address().getPort())) {
+    try (WorkerWatch workers = new WorkerWatch(family, started.pid(), () -> address().getPort())) {
       do {
         runs.polled(started, workers.exitCodes());
       } while (!started.waitFor(WORKER_POLL_MILLIS, TimeUnit.MILLISECONDS));

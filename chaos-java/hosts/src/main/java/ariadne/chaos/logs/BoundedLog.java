@@ -24,7 +24,7 @@ import org.apache.commons.io.IOUtils;
  * the file is replaced by one without holes. Any thread may use this class.
  */
 public final class BoundedLog {
-  private static final long MAX_BYTES = 32 << 20;
+  static final long MAX_BYTES = 32 << 20;
 
   /** The number of blocks in a full log. The search for a crash line keeps or discards a block. */
   private static final int BLOCKS = 128;

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -46,6 +47,9 @@ public final class LogRecorder implements AutoCloseable {
   /** How often it looks for new directories, and for changes that nobody reported. */
   private static final long CHECK_MILLIS = 100;
 
+  /** The same for the nodes' output, whose directories stay, once it watches all of them. */
+  private static final long STEADY_CHECK_MILLIS = 1_000;
+
   private static final long STOP_MILLIS = 5_000;
 
   private final Map<Path, LogTimes> logs = new LinkedHashMap<>();
@@ -53,6 +57,7 @@ public final class LogRecorder implements AutoCloseable {
   private final LogLimiter limiter;
   private final List<Thread> threads = new ArrayList<>();
   private final List<WatchService> watches = new CopyOnWriteArrayList<>();
+  private final AtomicBoolean isLimiting = new AtomicBoolean();
   private volatile boolean isClosed;
 
   /**
@@ -66,34 +71,39 @@ public final class LogRecorder implements AutoCloseable {
     List<Path> files = List.copyOf(outputs.keySet());
     files.forEach(file -> logs.put(file, new LogTimes()));
     if (!files.isEmpty()) {
-      start(files, this::look);
-      Thread.ofPlatform().daemon().name("log limit").start(this::limit);
+      start(files, STEADY_CHECK_MILLIS, this::look);
     }
     // The disk of one node may be slow, so each copier has its own thread.
     for (LogCopier copier : copiers) {
       copier.skipExisting();
-      start(copier.patterns(), copier::copyMatches);
+      start(copier.patterns(), CHECK_MILLIS, copier::copyMatches);
+      startLimit();
     }
   }
 
   /**
    * Calls the listener with a pattern when a matching file has changed, and also at an interval.
    */
-  private void start(List<Path> patterns, Consumer<Path> listener) {
+  private void start(List<Path> patterns, long steadyMillis, Consumer<Path> listener) {
     threads.add(
-        Thread.ofPlatform().daemon().name("log times").start(() -> follow(patterns, listener)));
+        Thread.ofPlatform()
+            .daemon()
+            .name("log times")
+            .start(() -> follow(patterns, steadyMillis, listener)));
   }
 
-  private void follow(List<Path> patterns, Consumer<Path> listener) {
+  private void follow(List<Path> patterns, long steadyMillis, Consumer<Path> listener) {
     if (System.getProperty("os.name").equals("Linux")) {
       try (WatchService changes = FileSystems.getDefault().newWatchService()) {
         watches.add(changes);
         while (!isClosed) {
+          boolean seesAll = true;
           for (Path pattern : patterns) {
-            register(pattern.toAbsolutePath().getParent(), changes);
+            seesAll &= register(pattern.toAbsolutePath().getParent(), changes);
             listener.accept(pattern);
           }
-          watch(changes, patterns, listener, System.nanoTime() + CHECK_MILLIS * 1_000_000);
+          long millis = seesAll ? steadyMillis : CHECK_MILLIS;
+          watch(changes, patterns, listener, System.nanoTime() + millis * 1_000_000);
         }
       } catch (IOException | InterruptedException | ClosedWatchServiceException _) {
         // A user has only so many inotify instances. Polling is less precise, but needs none.
@@ -106,11 +116,12 @@ public final class LogRecorder implements AutoCloseable {
     patterns.forEach(listener);
   }
 
-  private static void register(Path directory, WatchService changes) {
+  private static boolean register(Path directory, WatchService changes) {
     try {
       directory.register(changes, StandardWatchEventKinds.ENTRY_MODIFY);
+      return true;
     } catch (IOException e) {
-      // The node has not created it yet, or its disk has no power.
+      return false; // The node has not created it yet, or its disk has no power.
     }
   }
 
@@ -139,6 +150,12 @@ public final class LogRecorder implements AutoCloseable {
     }
   }
 
+  private void startLimit() {
+    if (isLimiting.compareAndSet(false, true)) {
+      Thread.ofPlatform().daemon().name("log limit").start(this::limit);
+    }
+  }
+
   private void limit() {
     try {
       while (!isClosed) {
@@ -153,6 +170,9 @@ public final class LogRecorder implements AutoCloseable {
   private void look(Path log) {
     try {
       BasicFileAttributes file = Files.readAttributes(log, BasicFileAttributes.class);
+      if (file.size() > BoundedLog.MAX_BYTES) {
+        startLimit();
+      }
       // If the lab was delayed, the modification time tells by how much.
       long age = ChronoUnit.MICROS.between(file.lastModifiedTime().toInstant(), Instant.now());
       long nanos = System.nanoTime() - Math.max(0, age * 1000 - MTIME_LAG_NANOS);
@@ -193,6 +213,7 @@ public final class LogRecorder implements AutoCloseable {
   @Override
   public void close() {
     isClosed = true;
+    watches.forEach(IOUtils::closeQuietly);
     try {
       limiter.compact();
     } catch (IOException e) {

@@ -28,27 +28,41 @@ record TcpSegment(RelayedFrame frame) {
     TcpFlow reversed() {
       return new TcpFlow(link.reversed(), toPort, fromPort);
     }
+
+    // Written out for the same reason as those of DirectedLink.
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof TcpFlow it
+          && fromPort == it.fromPort
+          && toPort == it.toPort
+          && link.equals(it.link);
+    }
+
+    @Override
+    public int hashCode() {
+      return link.hashCode() + (fromPort << 16) + toPort;
+    }
   }
 
   TcpFlow flow() {
-    return new TcpFlow(frame.link(), header().getChar(0), header().getChar(2));
+    return new TcpFlow(frame.link(), (char) header(0, 2), (char) header(2, 2));
   }
 
-  private ByteBuffer header() {
-    return ByteBuffer.wrap(frame.bytes()).slice(frame.transport(), HEADER_BYTES);
+  private int header(int offset, int length) {
+    return frame.field(frame.transport() + offset, length);
   }
 
   int sequence() {
-    return header().getInt(SEQUENCE);
+    return header(SEQUENCE, 4);
   }
 
   /** The count of sequence numbers that the segment uses: one for each byte, and one for a FIN. */
   int length() {
-    return frame.dataBytes() + (header().get(FLAGS) & FIN);
+    return frame.dataBytes() + (header(FLAGS, 1) & FIN);
   }
 
   private int flags() {
-    return header().get(FLAGS) & (SYN | RST | ACK);
+    return header(FLAGS, 1) & (SYN | RST | ACK);
   }
 
   boolean opensConnection() {
@@ -62,7 +76,7 @@ record TcpSegment(RelayedFrame frame) {
 
   /** The next sequence number that its sender expects. */
   int acknowledgement() {
-    return header().getInt(ACKNOWLEDGEMENT);
+    return header(ACKNOWLEDGEMENT, 4);
   }
 
   /** A frame that resets the connection at this segment's sender. */

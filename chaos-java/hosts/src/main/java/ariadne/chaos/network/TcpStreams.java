@@ -13,15 +13,15 @@ final class TcpStreams {
 
   /** Notes a segment that is forwarded. Returns false if its receiver has had its first byte. */
   boolean advance(TcpSegment segment) {
-    TcpFlow flow = segment.flow();
     if (segment.opensConnection()) {
-      ends.remove(flow);
-      ends.remove(flow.reversed());
+      ends.remove(segment.flow());
+      ends.remove(segment.flow().reversed());
     }
     int bytes = segment.frame().dataBytes();
     if (bytes == 0) {
       return true;
     }
+    TcpFlow flow = segment.flow();
     int sequence = segment.sequence();
     int end = ends.getOrDefault(flow, sequence);
     ends.put(flow, sequence + bytes - end > 0 ? sequence + bytes : end); // The numbers wrap around.

@@ -35,12 +35,18 @@ public final class HostMeter {
     this.clockNanos = clockNanos;
   }
 
-  /** The state now, with the OOM kills and the full disk that it has seen since its creation. */
-  public synchronized HostState state(
-      String labFailure, boolean labBroken, Optional<String> unseenSyncs, List<HostStall> stalls) {
+  /** Looks at the disk, and returns whether it has ever been full. */
+  public synchronized boolean wasDiskFull() {
     long nanos = clockNanos.getAsLong();
     wasFull |= store.getUsableSpace() < Math.min(MIN_ROOM_BYTES, store.getTotalSpace() / 100);
     roomNanos = wasFull ? roomNanos : nanos;
+    return wasFull;
+  }
+
+  /** The state now, with the OOM kills and the full disk that it has seen since its creation. */
+  public synchronized HostState state(
+      String labFailure, boolean labBroken, Optional<String> unseenSyncs, List<HostStall> stalls) {
+    var _ = wasDiskFull();
     return new HostState(
         ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage(),
         Runtime.getRuntime().availableProcessors(),

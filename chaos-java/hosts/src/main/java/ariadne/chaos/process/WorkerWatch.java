@@ -26,6 +26,7 @@ public final class WorkerWatch implements AutoCloseable {
   /** Each costs a file descriptor. */
   private static final int MAX_SERVING = 256;
 
+  private final ProcessFamily family;
   private final long firstPid;
   private final IntSupplier clientPort;
   private final Map<Long, ProcessDescriptor> serving = new HashMap<>();
@@ -33,7 +34,8 @@ public final class WorkerWatch implements AutoCloseable {
   /** By process that has not served so far: the polls that have seen it. */
   private final Map<Long, Integer> polls = new HashMap<>();
 
-  public WorkerWatch(long firstPid, IntSupplier clientPort) {
+  public WorkerWatch(ProcessFamily family, long firstPid, IntSupplier clientPort) {
+    this.family = family;
     this.firstPid = firstPid;
     this.clientPort = clientPort;
   }
@@ -43,8 +45,7 @@ public final class WorkerWatch implements AutoCloseable {
    * block.
    */
   public List<Integer> exitCodes() {
-    Set<Long> alive = new HashSet<>();
-    addDescendants(firstPid, alive);
+    Set<Long> alive = workers();
     polls.keySet().retainAll(alive);
     TcpTable table = null;
     for (long pid : alive) {
@@ -71,6 +72,16 @@ public final class WorkerWatch implements AutoCloseable {
   public void close() {
     serving.values().forEach(ProcessDescriptor::close);
     serving.clear();
+  }
+
+  /** A cgroup lists them in one file. Without one, each thread has a file of its children. */
+  private Set<Long> workers() {
+    Set<Long> found = family.hasGroup() ? family.pidsOfGroup() : new HashSet<>();
+    if (!family.hasGroup()) {
+      addDescendants(firstPid, found);
+    }
+    found.remove(firstPid);
+    return found;
   }
 
   private boolean isDue(long pid) {

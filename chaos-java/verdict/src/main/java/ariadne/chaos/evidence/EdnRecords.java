@@ -3,6 +3,7 @@ package ariadne.chaos.evidence;
 import ariadne.checker.edn.Keyword;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -24,6 +25,18 @@ import java.util.function.UnaryOperator;
  * stored format.
  */
 public final class EdnRecords {
+  private record StoredField(Keyword key, Method accessor) {}
+
+  private static final ClassValue<List<StoredField>> FIELDS =
+      new ClassValue<>() {
+        @Override
+        protected List<StoredField> computeValue(Class<?> type) {
+          return Arrays.stream(type.getRecordComponents())
+              .map(it -> new StoredField(keyword(it), it.getAccessor()))
+              .toList();
+        }
+      };
+
   private EdnRecords() {}
 
   /** The EDN value of a record, or of anything that a component may hold. */
@@ -56,11 +69,11 @@ public final class EdnRecords {
 
   private static Map<Keyword, Object> toMap(Record fields) {
     Map<Keyword, Object> map = new LinkedHashMap<>();
-    for (RecordComponent component : fields.getClass().getRecordComponents()) {
+    for (StoredField field : FIELDS.get(fields.getClass())) {
       try {
-        map.put(keyword(component), toEdn(component.getAccessor().invoke(fields)));
+        map.put(field.key, toEdn(field.accessor.invoke(fields)));
       } catch (ReflectiveOperationException e) {
-        throw new IllegalStateException(component + " is not accessible", e);
+        throw new IllegalStateException(field.accessor + " is not accessible", e);
       }
     }
     return map;
@@ -114,7 +127,7 @@ public final class EdnRecords {
     Object[] values = new Object[components.length];
     Class<?>[] types = new Class<?>[components.length];
     for (int i = 0; i < components.length; i++) {
-      Keyword key = keyword(components[i]);
+      Keyword key = FIELDS.get(type).get(i).key;
       types[i] = components[i].getType();
       values[i] = read(components[i].getGenericType(), map.get(key), path + " " + key);
     }
