@@ -191,8 +191,10 @@
   [{:keys [time-limit open-ended? faults nodes] :as opts} clients random]
   (let [limit-millis (quot (* time-limit 1000000000) nanos-per-milli)
         length (TestLength. limit-millis (boolean open-ended?))
+        ; Only the nemesis of the power cuts watches files.
+        abilities (if (contains? (set faults) :power) #{LabAbility/SEES_FILES} #{})
         settings (PaceSettings. (rand/long) (limits faults nodes) FaultTiming/STANDARD (vec nodes)
-                                length false #{LabAbility/SEES_FILES})
+                                length false abilities)
         source (scenario-source opts settings)
         follows? (and (instance? ClassicPace source) (seq (random-faults opts)))]
     (map->Workload

@@ -30,12 +30,12 @@ record UnreachedParts(JudgedTest test, Set<FaultKind> injected, ClientTotals cli
   private record StorePart(
       String name, List<String> scenarios, Function<UnreachedParts, Optional<String>> gap) {}
 
-  private static final List<String> SNAPSHOT_SCENARIOS = List.of("snapshot", "catch-up");
+  private static final List<String> SNAPSHOT_SCENARIOS = List.of("snapshot", "catch-up", "laggard");
 
   private static final List<StorePart> PARTS =
       List.of(
           new StorePart(
-              "snapshots", List.of("snapshot", "catch-up", "laggard"), UnreachedParts::snapshots),
+              "snapshots", SNAPSHOT_SCENARIOS, UnreachedParts::snapshots),
           new StorePart("retries", List.of("resend"), UnreachedParts::retries),
           new StorePart("clean stops", List.of("rolling"), UnreachedParts::cleanStops),
           new StorePart("large values", List.of(), UnreachedParts::largeValues),

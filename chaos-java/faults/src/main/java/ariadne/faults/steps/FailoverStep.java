@@ -25,8 +25,12 @@ public record FailoverStep(
 
   /** Whether the lab itself keeps the connected nodes from getting writes. */
   public boolean pausesWrites() {
+    return loadsConnectedNode(LoadMix.READS) && !loadsConnectedNode(LoadMix.WRITES);
+  }
+
+  private boolean loadsConnectedNode(LoadMix load) {
     return loads.entrySet().stream()
-        .anyMatch(it -> it.getValue() == LoadMix.READS && !minority.contains(it.getKey()));
+        .anyMatch(it -> it.getValue() == load && !minority.contains(it.getKey()));
   }
 
   /** The kinds of its faults. One that waits for a huge message may never find one. */

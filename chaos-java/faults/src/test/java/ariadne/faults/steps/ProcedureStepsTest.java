@@ -69,6 +69,14 @@ final class ProcedureStepsTest {
   }
 
   @Test
+  void readsAtOneNodeAreNoPauseWhileTheOthersGetWrites() {
+    List<String> nodes = StepScript.nodes(5);
+    assertThat(StepScript.stepsOf("step writes all, reads pivot for 1\nstep reads all for 1"))
+        .extracting(it -> it.resolve(StepRoles.of(nodes), nodes).pausesWrites())
+        .containsExactly(false, true);
+  }
+
+  @Test
   void aMemberStaysOutUntilItJoinsOrTheRolesChange() {
     StepScript script =
         StepScript.parse(
