@@ -18,7 +18,7 @@ final class HttpAnswer {
   /** The length of the start of an error page that an {@link AnswerShape} compares. */
   private static final int PAGE_CHARS = 4_000;
 
-  /** Of a long error in JSON, so much of each string and of each array counts. */
+  /** The row of a long JSON error is named by this much of each string and of each array. */
   private static final int STRING_CHARS = 1_000;
 
   private static final int ARRAY_ELEMENTS = 20;

@@ -39,7 +39,7 @@ public final class ClassicPace implements ScenarioSource {
   /** A test that runs on has at least this long for the failovers after the scenarios. */
   private static final long MIN_FAILOVERS_MILLIS = 15_000;
 
-  /** It has up to this long for the moves that the scenarios lack. */
+  /** A test runs on for up to this long, to finish the moves that the scenarios lack. */
   private static final long MAX_FAILOVERS_MILLIS = 22_000;
 
   /** After so many timeouts and no failover, the store is presumed to wait for all its nodes. */
