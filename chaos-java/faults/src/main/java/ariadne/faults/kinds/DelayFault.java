@@ -76,7 +76,8 @@ public record DelayFault(
           "S",
           FaultColour.EARTH,
           "delayed",
-          "each link of the node is slower by 50 to 499 ms, or by 30 ms if `slight` is named",
+          "each link of the node is slower by 50 to 499 ms, by 30 ms with `slight`, or as a step"
+              + " says",
           FaultQuality.NEEDS_OTHERS);
     }
 
