@@ -82,6 +82,11 @@ final class LeaderEvidence {
         .or(() -> traffic.centre(possible.isEmpty() ? connected : possible, connected));
   }
 
+  /** Whether {@link #leader} can name a connected node without the traffic. */
+  boolean knowsLeader() {
+    return knownLeader().filter(it -> !step.minority().contains(it)).isPresent();
+  }
+
   private Optional<String> knownLeader() {
     return isReportCurrent ? Optional.of(reported) : writer.current().filter(suspects::contains);
   }

@@ -390,6 +390,21 @@ public final class StepPlayer {
     return true;
   }
 
+  /**
+   * Whether the lab must see the messages now: to learn the gossip of a rest, to guess the leader,
+   * or for a step of this scenario. A step that ends at once with a replaced file needs them too,
+   * since the next one has no time to intercept them.
+   */
+  public boolean needsTraffic() {
+    return !isFinished
+        && (playing.isEmpty()
+            || !leaders.knowsLeader()
+            || written.dependsOnTraffic()
+            || coming.stream().anyMatch(WrittenStep::dependsOnTraffic)
+            || (written.end().trigger() == StepTrigger.REPLACE
+                && written.end().lingerMillis() == 0));
+  }
+
   /** Whether the next message may make a step due. */
   public boolean awaitsElection() {
     return !isFinished && written.end().trigger() == StepTrigger.TURN;

@@ -7,6 +7,7 @@ import ariadne.faults.kinds.FaultParser;
 import ariadne.faults.kinds.Grudge;
 import ariadne.faults.kinds.PartitionFault;
 import ariadne.faults.kinds.PartitionShape;
+import ariadne.faults.steps.StepEnd.StepTrigger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -64,6 +65,14 @@ public record WrittenStep(
 
   WrittenStep withNewRoles() {
     return new WrittenStep(line, false, actions, end, recordedMillis);
+  }
+
+  /**
+   * Whether the step awaits an election, or selects a late message by the sizes of earlier ones.
+   */
+  boolean dependsOnTraffic() {
+    return end.trigger() == StepTrigger.TURN
+        || actions.stream().anyMatch(action -> verb(action).equals("late"));
   }
 
   WrittenStep withoutTime() {

@@ -68,6 +68,7 @@ final class ClassicPaceTest {
           .hasSameSizeAs(ClassicPace.BASIC)
           .allMatch(it -> it.outcome() == ScenarioOutcome.HAPPENED);
       assertThat(length.endMillis()).isEqualTo(60_000);
+      assertThat(cluster.unseenMessages).as("left to the kernel").isPositive();
       long lastMillis = pace.results().getLast().endMillis();
       assertThat(cluster.steps).filteredOn(it -> it.millis() > lastMillis).hasSizeGreaterThan(10);
     }

@@ -42,6 +42,7 @@ final class ModelCluster {
 
   long availableMillis;
   int leaderChanges;
+  int unseenMessages;
   long failoverMillis = FAILOVER_MILLIS;
 
   /** How long after an election the target reports the winner; negative if it does not. */
@@ -214,8 +215,12 @@ final class ModelCluster {
   }
 
   private void send(StepPlayer player, String from, String to, int bytes, long now) {
-    if (showsTraffic && !from.equals(to)) {
+    if (!showsTraffic || from.equals(to)) {
+      return;
+    } else if (player.needsTraffic()) {
       var _ = player.onData(new DirectedLink(from, to), bytes, false, now);
+    } else {
+      unseenMessages++;
     }
   }
 

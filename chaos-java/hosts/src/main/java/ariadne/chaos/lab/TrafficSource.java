@@ -28,6 +28,13 @@ public interface TrafficSource {
   /** Calls {@link #interceptTraffic}, and replaces the listener. */
   void watchTraffic(TrafficListener listener);
 
+  /**
+   * Says whether the listener or a suspension needs the traffic now. If not, the lab may leave it
+   * to the kernel, unseen, on the links that neither hold nor delay data. Blocks for a few
+   * milliseconds, and may wait for the listener.
+   */
+  void setTrafficNeeded(boolean isNeeded);
+
   /** Holds back all intercepted traffic until {@link #resumeTraffic}. Does not block. */
   void suspendTraffic();
 

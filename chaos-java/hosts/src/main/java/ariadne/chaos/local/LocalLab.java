@@ -385,6 +385,15 @@ final class LocalLab
   }
 
   @Override
+  public void setTrafficNeeded(boolean isNeeded) {
+    if (isNeeded) {
+      network.intercept();
+    } else {
+      network.bypassIdleLinks();
+    }
+  }
+
+  @Override
   public void suspendTraffic() {
     network.gate().suspend();
   }
@@ -421,6 +430,7 @@ final class LocalLab
   public void keepMessage(String from, String to, int minBytes) {
     requireLink(from, to);
     network.gate().stragglers().keepNext(new DirectedLink(from, to), minBytes);
+    network.intercept();
   }
 
   @Override

@@ -23,7 +23,7 @@ final class IpSession implements AutoCloseable {
     program.addAll(List.of(options));
   }
 
-  /** Runs a command that prints nothing if it succeeds. */
+  /** Runs commands, one on each line, that print nothing if they succeed. */
   synchronized void execute(String command) {
     List<String> errors = query(command);
     if (!errors.isEmpty()) {

@@ -92,6 +92,12 @@ public sealed interface LocalNetwork extends AutoCloseable permits NamespaceNetw
    */
   default void intercept() {}
 
+  /**
+   * Ends {@link #intercept} for the links that hold, delay and keep no data, if that saves work.
+   * Both methods block for a few milliseconds.
+   */
+  default void bypassIdleLinks() {}
+
   TrafficGate gate();
 
   /** Empty if this network cannot disconnect a whole node. */

@@ -14,6 +14,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,7 +35,7 @@ import java.util.stream.Stream;
  * Harness and clients are on the bridge itself; no cut separates them from a node. If their links
  * are to fail, what they send to the port of a node goes to a proxy.
  *
- * <p>Once a test holds, delays or watches packets, the senders get the link-layer addresses of a
+ * <p>While a test holds, delays or watches packets, the senders have the link-layer addresses of a
  * {@link PacketRelay}. With fixed ports, {@link SharedLocalhost} routes loopback traffic over the
  * same links.
  */
@@ -164,7 +167,10 @@ public final class NamespaceNetwork implements LocalNetwork {
   private final Map<String, PacketFilter> filters = new LinkedHashMap<>();
   private final PacketRelay relay = new PacketRelay();
   private final BridgePorts bridge = new BridgePorts();
-  private volatile boolean intercepted;
+  private volatile boolean hasRelay;
+
+  /** The links whose senders have the relay's addresses. */
+  private final Set<DirectedLink> relayed = new HashSet<>();
 
   /** Why nodes get no PID namespaces; empty if they do. */
   private final String withoutPids;
@@ -355,7 +361,7 @@ public final class NamespaceNetwork implements LocalNetwork {
   }
 
   @Override
-  public void hold(String from, String to) {
+  public synchronized void hold(String from, String to) {
     intercept();
     relay.setHeld(new DirectedLink(from, to), true);
     nextHops(to).forEach(neighbourTables.get(from)::unblock);
@@ -363,9 +369,26 @@ public final class NamespaceNetwork implements LocalNetwork {
 
   @Override
   public synchronized void intercept() {
-    if (intercepted) {
-      return;
+    if (!hasRelay) {
+      startRelay();
     }
+    if (relayed.size() < addresses.size() * (addresses.size() - 1)) {
+      List<String> nodes = List.copyOf(addresses.keySet());
+      Set<DirectedLink> direct = new HashSet<>(Grudge.between(nodes, nodes).cuts());
+      direct.removeAll(relayed);
+      redirect(direct, RelayedFrame::relayAddress);
+      relayed.addAll(direct);
+    }
+  }
+
+  @Override
+  public synchronized void bypassIdleLinks() {
+    List<DirectedLink> idle = relay.idle(relayed);
+    redirect(idle, RelayedFrame::nodeAddress);
+    idle.forEach(relayed::remove);
+  }
+
+  private void startRelay() {
     SystemTool.run("/bin/sh", "-c", CONNECT_RELAY);
     String index = SystemTool.run("ip", "-o", "link", "show", "dev", "relay").split(":", 2)[0];
     try {
@@ -377,13 +400,17 @@ public final class NamespaceNetwork implements LocalNetwork {
               + e.getMessage()
               + (localhost == null ? "); --lab proxy can" : "), which --ports needs"));
     }
-    List<String> nodes = List.copyOf(addresses.keySet());
-    for (DirectedLink link : Grudge.between(nodes, nodes).cuts()) {
-      for (String hop : nextHops(link.to())) {
-        neighbourTables.get(link.from()).redirect(hop, RelayedFrame.relayAddress(link.to()));
-      }
+    hasRelay = true;
+  }
+
+  /** Gives the sender of each link the MAC address at which its frames are to arrive. */
+  private void redirect(Collection<DirectedLink> links, UnaryOperator<String> macOfReceiver) {
+    Map<String, Map<String, String>> bySender = new HashMap<>();
+    for (DirectedLink link : links) {
+      Map<String, String> macs = bySender.computeIfAbsent(link.from(), _ -> new HashMap<>());
+      nextHops(link.to()).forEach(hop -> macs.put(hop, macOfReceiver.apply(link.to())));
     }
-    intercepted = true;
+    bySender.forEach((sender, macs) -> neighbourTables.get(sender).redirect(macs));
   }
 
   @Override
@@ -436,7 +463,7 @@ public final class NamespaceNetwork implements LocalNetwork {
   }
 
   @Override
-  public void setDelay(String from, String to, long millis) {
+  public synchronized void setDelay(String from, String to, long millis) {
     if (millis > 0) {
       intercept();
     }
@@ -457,7 +484,7 @@ public final class NamespaceNetwork implements LocalNetwork {
     return Map.of(
         FaultKind.PARTITION,
         new FaultCapability.Available(
-            intercepted
+            hasRelay
                 ? "a wrong link-layer address (ip neigh) in the sender's network namespace:"
                     + " a held cut leads packets to a relay, and any other cut drops them"
                 : "a wrong link-layer address (ip neigh) in the sender's network"

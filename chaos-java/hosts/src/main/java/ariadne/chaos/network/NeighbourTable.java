@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 
 /** The kernel's table of link-layer addresses in one network namespace. */
 final class NeighbourTable implements AutoCloseable {
@@ -26,7 +27,7 @@ final class NeighbourTable implements AutoCloseable {
   /** From now on everything sent to the IP address gets lost. */
   synchronized void block(String address) {
     if (!blocked.contains(address)) {
-      replace(address, UNUSED_ADDRESS);
+      replace(Map.of(address, UNUSED_ADDRESS));
       blocked.add(address);
     }
   }
@@ -35,7 +36,7 @@ final class NeighbourTable implements AutoCloseable {
   synchronized void unblock(String address) {
     if (blocked.contains(address)) {
       if (redirections.containsKey(address)) {
-        replace(address, redirections.get(address));
+        replace(Map.of(address, redirections.get(address)));
       } else {
         ip.execute("neigh del " + address + " dev eth0");
       }
@@ -43,12 +44,12 @@ final class NeighbourTable implements AutoCloseable {
     }
   }
 
-  /** Sends packets for the IP address to this MAC address whenever it is not blocked. */
-  synchronized void redirect(String address, String macAddress) {
-    if (!blocked.contains(address)) {
-      replace(address, macAddress);
-    }
-    redirections.put(address, macAddress);
+  /** Sends packets for each IP address to its MAC address whenever it is not blocked. */
+  synchronized void redirect(Map<String, String> macAddresses) {
+    Map<String, String> open = new HashMap<>(macAddresses);
+    open.keySet().removeAll(blocked);
+    replace(open);
+    redirections.putAll(macAddresses);
   }
 
   /** Whether the node has ever looked the IP address up, as it must before it sends there. */
@@ -62,11 +63,17 @@ final class NeighbourTable implements AutoCloseable {
     return resolved.contains(address);
   }
 
-  private void replace(String address, String macAddress) {
-    if (resolved.isEmpty()) {
-      var _ = hasResolved(address); // The new entry hides the kernel's.
+  private void replace(Map<String, String> macAddresses) {
+    StringJoiner commands = new StringJoiner("\n");
+    macAddresses.forEach((address, mac) -> {
+      if (resolved.isEmpty()) {
+        var _ = hasResolved(address); // The new entry hides the kernel's.
+      }
+      commands.add("neigh replace " + address + " lladdr " + mac + " dev eth0 nud permanent");
+    });
+    if (!macAddresses.isEmpty()) {
+      ip.execute(commands.toString());
     }
-    ip.execute("neigh replace " + address + " lladdr " + macAddress + " dev eth0 nud permanent");
   }
 
   @Override

@@ -37,6 +37,11 @@ public final class TrafficGate {
     return stragglers;
   }
 
+  /** Whether the gate neither suspends data nor waits for a message to keep. */
+  boolean isOpen() {
+    return !suspended && !stragglers.awaitsMessage();
+  }
+
   boolean isSuspended() {
     return suspended;
   }

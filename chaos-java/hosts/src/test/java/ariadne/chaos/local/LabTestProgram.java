@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
@@ -138,6 +139,7 @@ public final class LabTestProgram {
     step("delay", this::delay);
     step("held cut", this::heldCut);
     step("watch traffic", this::watchTraffic);
+    step("traffic that nobody needs", this::bypassRelay);
     step("isolate a node after a held cut", this::isolateNode);
     step("loss", this::loss);
     step("unknown nodes", this::rejectUnknownNodes);
@@ -302,6 +304,26 @@ public final class LabTestProgram {
     await("other links carry again", () -> millisSinceHeard("n3", "n2") < 300);
     assertThat(received()).isEqualTo(before);
     assertThat(millisToReceive(500, lab::healAll)).isLessThan(1000);
+    awaitAllConnected();
+  }
+
+  /** Only namespaces can do without the lab's threads. A held link keeps the relay in use. */
+  private void bypassRelay() {
+    AtomicInteger seen = new AtomicInteger();
+    lab.watchTraffic((link, bytes, isDatagram) -> seen.addAndGet(bytes > 500 ? 1 : 0));
+    lab.setTrafficNeeded(false);
+    millisToReceive(500, () -> ask("n1", "send 500"));
+    assertThat(seen).hasValue(NetworkNamespaces.isInside() ? 0 : 1);
+
+    long before = received();
+    lab.hold("n1", "n2");
+    lab.setTrafficNeeded(false);
+    ask("n1", "send 500");
+    await("n2 does not hear n1", () -> millisSinceHeard("n2", "n1") > 600);
+    assertThat(received()).isEqualTo(before);
+    assertThat(millisSinceHeard("n3", "n1")).isLessThan(1000);
+    assertThat(millisToReceive(500, lab::healAll)).isLessThan(1000);
+    assertThat(seen).hasValueGreaterThan(NetworkNamespaces.isInside() ? 0 : 1);
     awaitAllConnected();
   }
 

@@ -100,6 +100,11 @@ final class FaultTimelinessTest {
     }
 
     @Override
+    public void setTrafficNeeded(boolean isNeeded) {
+      assertThat(isSuspended && !isNeeded).as("a freeze that the kernel would pass").isFalse();
+    }
+
+    @Override
     public void suspendTraffic() {
       isSuspended = true;
     }
