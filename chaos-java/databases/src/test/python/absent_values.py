@@ -69,11 +69,6 @@ class EtcdClientTest(unittest.TestCase):
             {"f": "txn", "ops": [["r", 1]]},
             {"responses": [{"response_range": {"kvs": [{"value": "sQ=="}]}}]}))
 
-    def test_a_cas_sees_an_empty_value(self) -> None:
-        self.assertEqual({"mismatch": ""}, self.ask(
-            {"f": "cas", "key": "w", "old": "1", "value": "2"},
-            {"responses": [{"response_range": {"kvs": [EMPTY]}}]}))
-
     def test_a_transaction_may_have_no_steps(self) -> None:
         with mock.patch.dict(os.environ, LAB_ADDRESS="127.0.0.1:1"):
             transact = load("etcd")["transact"]
@@ -119,11 +114,6 @@ def http(status: int, body: bytes) -> bytes:
 
 def framed(size: int, order: Literal["big", "little"], *messages: bytes) -> bytes:
     return b"".join(len(each).to_bytes(size, order) + each for each in messages)
-
-
-def etcd(value: "bytes | None", deleted: bool) -> bytes:
-    pair = {**EMPTY, "value": base64.b64encode(value).decode()} if value else EMPTY
-    return http(200, json.dumps({"header": {}} if value is None else {"kvs": [pair]}).encode())
 
 
 def galera(value: "bytes | None", deleted: bool) -> bytes:
@@ -174,9 +164,8 @@ class EveryClientTest(unittest.TestCase):
 
     VALUES = [(b"", False, ""), (None, False, None), (None, True, None),
               (b"\xb17", False, "\\xb17")]
-    WIRES = {"etcd": etcd, "galera": galera, "mongodb": mongodb, "nats": nats,
-             "nats leader": nats_leader, "redis": redis, "seaweedfs": seaweedfs,
-             "zookeeper": zookeeper}
+    WIRES = {"galera": galera, "mongodb": mongodb, "nats": nats, "nats leader": nats_leader,
+             "redis": redis, "seaweedfs": seaweedfs, "zookeeper": zookeeper}
 
     def answer(self, database: str, operation: Json, wire: bytes = b"", **modules: Any) -> Any:
         def connect(address: Any, *_: Any, **__: Any) -> mock.Mock:
@@ -197,7 +186,7 @@ class EveryClientTest(unittest.TestCase):
     def test_each_python_client_is_tested(self) -> None:
         clients = {client.parent.name for client in DATABASES.glob("*/client")
                    if "python" in client.read_text().splitlines()[0]}
-        self.assertLessEqual(clients, {*self.WIRES, "kafka", "rabbitmq"})
+        self.assertLessEqual(clients, {*self.WIRES, "etcd", "kafka", "rabbitmq"})
 
     def test_reads(self) -> None:
         for database, wire in self.WIRES.items():

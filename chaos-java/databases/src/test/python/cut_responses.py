@@ -27,7 +27,7 @@ def respond(server: socket.socket, response: bytes) -> None:
 
 
 class CutResponsesTest(unittest.TestCase):
-    def check(self, command: str, body: bytes, value: str = "12") -> None:
+    def check(self, command: str, body: bytes, value: str = "12", f: str = "read") -> None:
         response = b"HTTP/1.1 200 OK\r\nServer: s\r\nContent-Length: %d\r\n\r\n" % len(body) + body
         with socket.create_server(("127.0.0.1", 0)) as server, subprocess.Popen(
                 [sys.executable, "-B", *command.split()], cwd=CHAOS, text=True,
@@ -38,7 +38,7 @@ class CutResponsesTest(unittest.TestCase):
             server.settimeout(30)
             client.stdout.readline()
             for length in range(0 if body else len(response), len(response) + 1):
-                print('{"f":"read","key":"k"}', file=client.stdin, flush=True)
+                print(json.dumps({"f": f, "key": "k"}), file=client.stdin, flush=True)
                 respond(server, response[:length])
                 answer = json.loads(client.stdout.readline())
                 if length < len(response):
@@ -46,7 +46,7 @@ class CutResponsesTest(unittest.TestCase):
             self.assertEqual({"ok": value}, answer)
 
     def test_etcd(self) -> None:
-        self.check("databases/etcd/client", b'{"kvs":[{"value":"MTI="}]}')
+        self.check("databases/etcd/client", b'{"header":{"revision":"12"}}', f="revision")
 
     def test_seaweedfs(self) -> None:
         self.check("databases/seaweedfs/client", b"12")

@@ -49,6 +49,24 @@ public record ClientSite(
     return Math.max(ProgramDatabase.MIN_READY_MILLIS, startMillis);
   }
 
+  /** The same site, where an operation has another timeout. */
+  public ClientSite withAnswerMillis(long millis) {
+    return new ClientSite(
+        node,
+        address,
+        environment,
+        directory,
+        millis,
+        startMillis,
+        nodeAddresses,
+        servingAddresses,
+        nodeNames,
+        environments,
+        breaks,
+        remarks,
+        calibrationRequests);
+  }
+
   /** The environment, in which these variables are added or replaced. */
   Map<String, String> environmentWith(Map<String, String> variables) {
     Map<String, String> all = new HashMap<>(environment);

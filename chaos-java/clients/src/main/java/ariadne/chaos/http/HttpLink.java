@@ -32,11 +32,16 @@ final class HttpLink extends DefaultBHttpClientConnection {
   record WireResponse(int status, Map<String, String> headers, byte[] body) {}
 
   private final SocketChannel channel;
+  private final boolean awaitsContinue;
   private boolean hasEnded;
 
-  /** The socket is that of the channel, or TLS on top of it. */
-  HttpLink(SocketChannel channel, Socket socket) throws IOException {
+  /**
+   * @param socket that of the channel, or TLS on top of it
+   * @param awaitsContinue whether a body is sent only when the server asks for it
+   */
+  HttpLink(SocketChannel channel, Socket socket, boolean awaitsContinue) throws IOException {
     super(LIMITS);
+    this.awaitsContinue = awaitsContinue;
     this.channel = channel;
     InputStream input =
         new FilterInputStream(socket.getInputStream()) {
@@ -74,13 +79,23 @@ final class HttpLink extends DefaultBHttpClientConnection {
     boolean isReusable = false;
     SocketDeadline deadline = new SocketDeadline(channel.socket(), deadlineNanos);
     try (deadline) {
+      if (awaitsContinue) {
+        request.setHeader("Expect", "100-continue");
+      }
       sendRequestHeader(request);
-      sendRequestEntity(request);
-      flush();
-      ClassicHttpResponse response;
-      do {
+      ClassicHttpResponse response = null;
+      if (awaitsContinue) {
+        flush();
         response = receiveResponseHeader();
-      } while (response.getCode() < 200);
+      }
+      boolean isWanted = response == null || response.getCode() < 200;
+      if (isWanted) {
+        sendRequestEntity(request);
+        flush();
+      }
+      while (response == null || response.getCode() < 200) {
+        response = receiveResponseHeader();
+      }
       if (hasEnded) { // The parser takes the end of the stream for the end of the headers.
         throw new EOFException("the connection was closed before the end of the answer");
       }
@@ -90,7 +105,8 @@ final class HttpLink extends DefaultBHttpClientConnection {
         body = response.getEntity().getContent().readNBytes(maxBytes);
       }
       isReusable =
-          body.length < maxBytes
+          isWanted
+              && body.length < maxBytes
               && DefaultConnectionReuseStrategy.INSTANCE.keepAlive(request, response, null);
       Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
       response

@@ -193,7 +193,7 @@ public final class HttpOptions implements ClientKind {
     if (runsCommands) {
       checkCommands(api, tls);
     }
-    return new HttpClients(api, new HttpPool(tls));
+    return new HttpClients(api, new HttpPool(tls, false));
   }
 
   /** On any other path, DELETE might remove more than one key. */

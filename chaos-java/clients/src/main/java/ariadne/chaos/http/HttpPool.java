@@ -30,10 +30,16 @@ final class HttpPool {
 
   private final Map<String, Deque<HttpLink>> idle = new ConcurrentHashMap<>();
   private final TlsFiles files;
+  private final boolean awaitsContinue;
   private SSLContext tls;
 
-  /** Without files, the connections have no TLS. */
-  HttpPool(TlsFiles files) {
+  /**
+   * @param files null for connections without TLS
+   * @param awaitsContinue whether a body is sent only when the node asks for it. A paused node then
+   *     does not execute requests that have timed out
+   */
+  HttpPool(TlsFiles files, boolean awaitsContinue) {
+    this.awaitsContinue = awaitsContinue;
     this.files = files;
   }
 
@@ -70,7 +76,7 @@ final class HttpPool {
       socket.connect(new InetSocketAddress(uri.getHost(), uri.getPort()), CONNECT_MILLIS);
       socket.setTcpNoDelay(true);
       if (context == null) {
-        return new HttpLink(channel, socket);
+        return new HttpLink(channel, socket, awaitsContinue);
       }
       SSLSocket secure =
           (SSLSocket)
@@ -82,7 +88,7 @@ final class HttpPool {
         secure.setSSLParameters(parameters);
       }
       secure.startHandshake();
-      return new HttpLink(channel, secure);
+      return new HttpLink(channel, secure, awaitsContinue);
     } catch (IOException e) {
       SocketDeadline.discard(socket);
       throw new NoHttpAnswer(

@@ -86,7 +86,7 @@ sealed interface ValuePlace {
     }
 
     /** A field that is not base64 is a corrupt value. A whole body may be an error message. */
-    private String decodedOrMarked(String text) {
+    String decodedOrMarked(String text) {
       String decoded = decoded(text);
       return decoded != null || pointer.isEmpty() ? decoded : "not base64: " + text;
     }

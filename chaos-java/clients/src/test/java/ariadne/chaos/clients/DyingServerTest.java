@@ -3,6 +3,7 @@ package ariadne.chaos.clients;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ariadne.chaos.http.EtcdClients;
 import ariadne.chaos.http.MockStore;
 import ariadne.chaos.jdbc.JdbcOptions;
 import ariadne.chaos.tested.TestedStore;
@@ -11,14 +12,18 @@ import ariadne.chaos.workload.Database.Reply;
 import ariadne.chaos.workload.Database.ReplyStatus;
 import ariadne.chaos.workload.TrialOperation.TrialRequest;
 import ariadne.checker.edn.Keyword;
+import com.sun.net.httpserver.HttpServer;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -127,6 +132,37 @@ final class DyingServerTest {
         };
     assertThat(sweep(new SweptStore(clients, store.address(), reset, store.updates::get)))
         .hasSize(4);
+  }
+
+  @Test
+  void etcd() throws Exception {
+    cutsEachByte = true;
+    HttpServer gateway =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    byte[] answer = "{\"header\":{},\"succeeded\":true}".getBytes(UTF_8);
+    gateway.createContext(
+        "/",
+        exchange -> {
+          exchange.getRequestBody().readAllBytes();
+          received.incrementAndGet();
+          exchange.sendResponseHeaders(200, answer.length);
+          exchange.getResponseBody().write(answer);
+          exchange.close();
+        });
+    gateway.start();
+    ClientFactory clients = new EtcdClients(Optional.empty());
+    TrialRequest reset =
+        client -> {
+          clients.beginCluster(); // Closes the connections to earlier proxies.
+          return client.get("3");
+        };
+    try {
+      String address = "127.0.0.1:" + gateway.getAddress().getPort();
+      assertThat(sweep(new SweptStore(clients, address, reset, received::get)))
+          .contains("put", "delete", "cas", "create");
+    } finally {
+      gateway.stop(0);
+    }
   }
 
   @Test

@@ -4,6 +4,7 @@ import static ariadne.command.BadInput.require;
 
 import ariadne.chaos.clients.ClientFactory;
 import ariadne.chaos.clients.ClientKind;
+import ariadne.chaos.http.EtcdClients;
 import ariadne.chaos.http.HttpOptions;
 import ariadne.chaos.jdbc.JdbcOptions;
 import ariadne.chaos.lab.LocalhostPorts;
@@ -34,6 +35,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -112,10 +114,10 @@ public final class TargetOptions {
       names = "--client",
       paramLabel = "KIND",
       description =
-          "How the lab talks to the database: http (the default), redis, command (each request"
-              + " runs a CLI), a URL such as 'jdbc:postgresql://$LAB_ADDRESS/db', or a program that"
-              + " speaks JSON lines on stdin and stdout. A jdbc: URL without --start tests a"
-              + " database that is already running, or embedded.")
+          "How the lab talks to the database: http (the default), redis, etcd, command (each"
+              + " request runs a CLI), a URL such as 'jdbc:postgresql://$LAB_ADDRESS/db', or a"
+              + " program that speaks JSON lines on stdin and stdout. A jdbc: URL without --start"
+              + " tests a database that is already running, or embedded.")
   private String client;
 
   @Option(
@@ -450,9 +452,15 @@ public final class TargetOptions {
     if (javaStore != null) {
       return ClientFactory.ofJava(javaStore);
     }
-    return named.equals("redis")
-        ? ClientFactory.ofRedis()
-        : ClientFactory.ofProgram(Secrets.reveal("client", named), clientVariables());
+    return switch (named) {
+      case "redis" -> ClientFactory.ofRedis();
+      case EtcdClients.NAME ->
+          new EtcdClients(
+              Optional.of(folder.program("client"))
+                  .filter(program -> !program.isEmpty())
+                  .map(program -> ClientFactory.ofProgram(program, clientVariables())));
+      default -> ClientFactory.ofProgram(Secrets.reveal("client", named), clientVariables());
+    };
   }
 
   private long answerMillis(long usualMillis) {
