@@ -1,12 +1,11 @@
-<!-- The class path of a node. The program fetch copies it.
-     Its versions stay: known-bugs, and what was found, are of this Kafka. -->
+<!-- The class path of a node. The program fetch copies it. -->
 <project>
   <modelVersion>4.0.0</modelVersion>
   <groupId>ariadne</groupId>
   <artifactId>kafka-packages</artifactId>
   <version>0</version>
   <properties>
-    <kafka>3.9.1</kafka>
+    <kafka>4.4.0</kafka>
   </properties>
   <dependencies>
     <dependency>

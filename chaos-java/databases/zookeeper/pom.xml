@@ -1,13 +1,12 @@
-<!-- The class path of a node. The program fetch copies it.
-     Its versions stay: known-bugs, and what was found, are of this ZooKeeper. -->
+<!-- The class path of a node. The program fetch copies it. -->
 <project>
   <modelVersion>4.0.0</modelVersion>
   <groupId>ariadne</groupId>
   <artifactId>zookeeper-packages</artifactId>
   <version>0</version>
   <properties>
-    <zookeeper>3.9.3</zookeeper>
-    <slf4j>2.0.16</slf4j>
+    <zookeeper>3.10.0</zookeeper>
+    <slf4j>2.0.20</slf4j>
   </properties>
   <dependencies>
     <dependency>
@@ -19,12 +18,12 @@
     <dependency>
       <groupId>io.dropwizard.metrics</groupId>
       <artifactId>metrics-core</artifactId>
-      <version>4.1.12.1</version>
+      <version>4.2.40</version>
     </dependency>
     <dependency>
       <groupId>org.xerial.snappy</groupId>
       <artifactId>snappy-java</artifactId>
-      <version>1.1.10.5</version>
+      <version>1.1.10.13</version>
     </dependency>
     <!-- Both of one version, or a node logs nothing. -->
     <dependency>
