@@ -1,5 +1,6 @@
 package ariadne.command;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -63,7 +64,31 @@ public final class Main {
 
   /** Runs one command and returns its exit code. */
   public static int run(String... args) {
+    if (args.length == 2 && isPlain(args[1])) {
+      for (QuickCommand command : ServiceLoader.load(QuickCommand.class)) {
+        if (command.name().equals(args[0])) {
+          return runQuickly(command, args[1]);
+        }
+      }
+    }
     return run(commandLine(matchingCommands(args)), args);
+  }
+
+  /** Whether a word is no option, and needs none of the checks of {@link Arguments}. */
+  private static boolean isPlain(String word) {
+    return !word.startsWith("-") && StandardCharsets.US_ASCII.newEncoder().canEncode(word);
+  }
+
+  private static int runQuickly(QuickCommand command, String operand) {
+    try {
+      command.setOperand(operand);
+      return command.call();
+    } catch (Exception e) {
+      System.err.println(errorLine(command.mask(message(e))));
+      return exitCode(e);
+    } catch (Error e) {
+      return fail(command, e);
+    }
   }
 
   /** Runs this command, which need not be on the class path. */
@@ -106,7 +131,7 @@ public final class Main {
     });
     commandLine.setExecutionExceptionHandler((e, command, result) -> {
       printError(command, filter.mask(message(e)));
-      return e instanceof BadInput ? BAD_INPUT : FAILED;
+      return exitCode(e);
     });
     try {
       String[] words = filter.hide(List.of(args)).toArray(String[]::new);
@@ -118,15 +143,27 @@ public final class Main {
       printError(commandLine, filter.mask(e.getMessage()));
       return BAD_INPUT;
     } catch (Error e) {
-      // The JVM would exit with 1, which means "not done" or "invalid".
-      String advice = e instanceof OutOfMemoryError ? "; raise ARIADNE_HEAP" : "";
-      System.err.println(filter.mask("ariadne: failed: " + e) + advice);
-      return FAILED;
+      return fail(filter, e);
     }
   }
 
+  private static int exitCode(Exception e) {
+    return e instanceof BadInput ? BAD_INPUT : FAILED;
+  }
+
+  /** The JVM would exit with 1, which means "not done" or "invalid". */
+  private static int fail(Subcommand command, Error e) {
+    String advice = e instanceof OutOfMemoryError ? "; raise ARIADNE_HEAP" : "";
+    System.err.println(command.mask("ariadne: failed: " + e) + advice);
+    return FAILED;
+  }
+
   private static void printError(CommandLine command, String message) {
-    command.getErr().println("ariadne: " + Launcher.named(message));
+    command.getErr().println(errorLine(message));
+  }
+
+  private static String errorLine(String message) {
+    return "ariadne: " + Launcher.named(message);
   }
 
   /** What happened, without names of classes where it can be said in words. */

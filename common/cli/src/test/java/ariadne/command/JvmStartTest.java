@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -127,6 +129,18 @@ class JvmStartTest {
     String launcher = home.resolve("ariadne").toString();
     assertThat(run(Map.of("ARIADNE_HEAP", "4g"), launcher, "status").code()).isZero();
     assertThat(Files.readAllLines(jdk.resolve("bin/java.calls"))).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0", "101, 1", "2, 2", "254, 254", "255, 255"})
+  void aCheckNeedsNoTrialAndKeepsItsVerdict(int ofJvm, int ofLauncher) throws Exception {
+    useJavaThatPrintsItsArguments();
+    Files.writeString(jdk.resolve("bin/java"), "exit " + ofJvm, StandardOpenOption.APPEND);
+    Exit exit = runScript("ariadne", Map.of());
+    assertThat(exit.code()).isEqualTo(ofLauncher);
+    assertThat(Files.readAllLines(jdk.resolve("bin/java.calls")))
+        .singleElement(STRING)
+        .contains(ChildJvm.DISTINCT_EXIT_OPTION);
   }
 
   @Test

@@ -40,12 +40,29 @@ public final class LookAlikes {
 
   /** Returns a sentence about the first two, if there are any. */
   public static Optional<String> find(History history) {
+    if (hasOnlyTexts(history)) {
+      return Optional.empty();
+    }
     // Most values are whole numbers, and they need no table unless something else looks like one.
     LookAlikes search = new LookAlikes(false);
     Optional<String> pair = search.firstPair(history);
     return search.hasWholeNumbers && search.hasOtherNumbers
         ? new LookAlikes(true).firstPair(history)
         : pair;
+  }
+
+  /** Whether all keys and values are texts or nil, as those of many logs are. */
+  private static boolean hasOnlyTexts(History history) {
+    for (Op op : history.ops()) {
+      if (op.byClient() && !(isTextOrNil(op.key()) && isTextOrNil(op.value()))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean isTextOrNil(Object value) {
+    return value == null || value instanceof String;
   }
 
   private Optional<String> firstPair(History history) {

@@ -169,10 +169,15 @@ public final class FamiliarForms {
   }
 
   private static History withNames(History history) {
-    Set<String> found = new TreeSet<>();
-    history.ops().stream().filter(Op::byClient).map(Op::f).forEach(found::add);
-    boolean isRegister = found.stream().allMatch(f -> REGISTER.containsKey(letters(f)));
-    if (!isRegister || KNOWN.containsAll(found)) {
+    Map<String, String> meanings = new HashMap<>();
+    for (Op op : history.ops()) {
+      if (op.byClient()
+          && meanings.computeIfAbsent(op.f(), f -> REGISTER.get(letters(f))) == null) {
+        return history;
+      }
+    }
+    Set<String> found = new TreeSet<>(meanings.keySet());
+    if (KNOWN.containsAll(found)) {
       return history;
     }
     return history.with((ops, remarks) -> {
@@ -181,12 +186,13 @@ public final class FamiliarForms {
               + String.join(", ", found)
               + " count as those of a register: read, write, cas, and a write of nil for a"
               + " delete.");
-      if (ops.stream().anyMatch(FamiliarForms::isDeleteWithResult)) {
+      if (meanings.containsValue(DELETE)
+          && ops.stream().anyMatch(FamiliarForms::isDeleteWithResult)) {
         remarks.add(
             "What a delete returned was not checked. Log it as a cas to nil to check that.");
       }
       List<Op> named = new ArrayList<>(ops);
-      named.replaceAll(op -> op.byClient() ? named(op) : op);
+      named.replaceAll(op -> op.byClient() ? named(op, meanings.get(op.f())) : op);
       return Collections.unmodifiableList(named);
     });
   }
@@ -195,8 +201,7 @@ public final class FamiliarForms {
     return op.type() == OpType.OK && op.value() != null && isDelete(op.f());
   }
 
-  private static Op named(Op op) {
-    String f = REGISTER.get(letters(op.f()));
+  private static Op named(Op op, String f) {
     return f.equals(DELETE) ? op.withF("write").withKey(op.key(), null) : op.withF(f);
   }
 

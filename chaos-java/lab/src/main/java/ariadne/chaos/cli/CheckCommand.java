@@ -21,7 +21,7 @@ import ariadne.checker.transactions.IsolationLevel;
 import ariadne.checker.verdict.Verdict;
 import ariadne.command.BadInput;
 import ariadne.command.Main;
-import ariadne.command.Subcommand;
+import ariadne.command.QuickCommand;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -49,7 +49,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "check",
     description = "Check a history for linearizability, or against another consistency model.")
-public final class CheckCommand implements Subcommand {
+public final class CheckCommand implements QuickCommand {
   private static final Path STANDARD_INPUT = Path.of("-");
   private static final String JAVA = ".java";
 
@@ -108,9 +108,8 @@ public final class CheckCommand implements Subcommand {
   @Option(
       names = "--time-limit",
       paramLabel = "SECONDS",
-      defaultValue = "60",
       description = "Time limit of the search (default: ${DEFAULT-VALUE}).")
-  private long seconds;
+  private long seconds = 60;
 
   @Option(
       names = "--certificate",
@@ -131,6 +130,16 @@ public final class CheckCommand implements Subcommand {
 
   @Option(names = "--edn", description = "Print the full result as EDN.")
   private boolean edn;
+
+  @Override
+  public String name() {
+    return "check";
+  }
+
+  @Override
+  public void setOperand(String operand) {
+    file = Path.of(operand);
+  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {
