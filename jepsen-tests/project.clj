@@ -2,6 +2,10 @@
 (require '[clojure.java.io :as io]
          '[clojure.string :as str])
 
+(def running? (some #{"run"} *command-line-args*))
+
+(when running? (leiningen.core.main/warn "Starting Jepsen ..."))
+
 (def home (.getParentFile (.getParentFile (.getCanonicalFile (io/file *file*)))))
 
 (defn run-program
@@ -24,7 +28,8 @@
   (let [places [["node-java/node/target" #".*(?<!-tests)[.]jar"]
                 ["node-java/node/target/lib" #".*[.]jar"]
                 ["chaos-java/databases/target/lib"
-                 #"(ariadne-(checker|faults|report|verdict|hosts|engine)|commons-io|d3)-.*"]]]
+                 #"(?x)(ariadne-(checker|faults|report|secrets|verdict|hosts|engine)
+                        |commons-io|d3)-.*"]]]
     (when-not (run-program "ariadne" "--build" "chaos-java/databases")
       (if (some (comp empty? jars) places)
         (leiningen.core.main/abort "Ariadne could not be built, and the tests need its jars.")
@@ -39,12 +44,18 @@
       (or (run-program "ariadne" "--java") (leiningen.core.main/abort))
       chosen)))
 
+(def class-cache
+  "Only for `lein run`: a JVM that has it on its class path must refresh it first."
+  (when running? (str (io/file home "jepsen-tests/target/class-cache"))))
+
 (defproject ariadne/jepsen-tests "0.9.0"
   :description "Jepsen tests of Ariadne, checked by Knossos, Elle and its own checker"
   :min-lein-version "2.9.0"
   :dependencies [[org.clojure/clojure "1.12.8"]
                  [jepsen "0.3.17"]]
-  :resource-paths ~ariadne-jars
+  :resource-paths ~(cond-> ariadne-jars class-cache (conj class-cache))
+  :injections ~(when class-cache
+                 [`((requiring-resolve 'jepsen.ariadne.class-cache/refresh!) ~class-cache)])
   :java-cmd ~java-25
   :main jepsen.ariadne.core
   ;; For machines that can't reach Clojars: Leiningen's own base profile needs it.
