@@ -53,7 +53,8 @@ public final class StoredTests {
       newestFirst =
           tests.sorted(Comparator.comparing(Path::getFileName, Comparator.reverseOrder())).toList();
     }
-    List<StoredRow> rows = newestFirst.stream().limit(MOST).map(test -> row(store, test)).toList();
+    List<StoredRow> rows =
+        newestFirst.parallelStream().limit(MOST).map(test -> row(store, test)).toList();
     StorePage.write(store.resolve("index.html"), rows, Math.max(0, newestFirst.size() - MOST));
   }
 
