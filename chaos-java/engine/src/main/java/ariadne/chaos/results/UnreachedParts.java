@@ -34,8 +34,7 @@ record UnreachedParts(JudgedTest test, Set<FaultKind> injected, ClientTotals cli
 
   private static final List<StorePart> PARTS =
       List.of(
-          new StorePart(
-              "snapshots", SNAPSHOT_SCENARIOS, UnreachedParts::snapshots),
+          new StorePart("snapshots", SNAPSHOT_SCENARIOS, UnreachedParts::snapshots),
           new StorePart("retries", List.of("resend"), UnreachedParts::retries),
           new StorePart("clean stops", List.of("rolling"), UnreachedParts::cleanStops),
           new StorePart("large values", List.of(), UnreachedParts::largeValues),
