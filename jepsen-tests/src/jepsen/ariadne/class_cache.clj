@@ -1,11 +1,13 @@
 (ns jepsen.ariadne.class-cache
   "Compiles Jepsen and its libraries once, for `lein run`. The suite's own namespaces always load
   from source, so an edit or a rebuild of Ariadne leaves the cache valid."
-  (:require [clojure.java.io :as io]
-            [clojure.string :as str])
-  (:import (java.io File RandomAccessFile)
-           (java.nio.file Files)
-           (java.util.zip CRC32)))
+  (:require
+   [clojure.java.io :as io]
+   [clojure.string :as str])
+  (:import
+   (java.io File RandomAccessFile)
+   (java.nio.file Files)
+   (java.util.zip CRC32)))
 
 (def ^:private roots
   "These namespaces and all that they require are cached. Any other one loads from source."
