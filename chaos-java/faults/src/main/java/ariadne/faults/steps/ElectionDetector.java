@@ -48,11 +48,7 @@ final class ElectionDetector {
       replied.clear();
       return turn = 1;
     } else if (link.from().equals(candidate)) {
-      // The candidate goes on only when all its voters have replied.
-      asked.add(link.to());
-      boolean goesOn = turn % 2 == 0 && replied.containsAll(asked) && asked.size() >= minVoters;
-      replied.removeIf(voter -> goesOn);
-      return goesOn ? ++turn : 0;
+      return turnOfCandidate(link.to());
     } else if (turn == 1 && asked.equals(Set.of(link.to()))) {
       // Two nodes address a third, so they reply to a request that looked like background traffic.
       asked.clear();
@@ -65,5 +61,19 @@ final class ElectionDetector {
     }
     replied.add(link.from());
     return turn % 2 == 1 ? ++turn : 0;
+  }
+
+  /**
+   * The candidate goes on once a quorum has replied, since a further voter may have nothing to say.
+   * Its first message to a voter in this turn is still a part of that turn.
+   */
+  private int turnOfCandidate(String voter) {
+    boolean isFirst = asked.add(voter) && !replied.contains(voter);
+    if (isFirst || turn % 2 == 1 || replied.size() < minVoters) {
+      return 0;
+    }
+    asked.retainAll(Set.of(voter));
+    replied.clear();
+    return ++turn;
   }
 }

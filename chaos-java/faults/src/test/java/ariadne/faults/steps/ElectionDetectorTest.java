@@ -3,6 +3,7 @@ package ariadne.faults.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ariadne.faults.kinds.DirectedLink;
+import java.util.StringJoiner;
 import org.junit.jupiter.api.Test;
 
 final class ElectionDetectorTest {
@@ -20,7 +21,8 @@ final class ElectionDetectorTest {
   }
 
   @Test
-  void theRepliesOfAllVotersAreOneTurn() {
+  void theRepliesOfAQuorumAreOneTurn() {
+    ElectionDetector detector = new ElectionDetector(0, 500, 2);
     DirectedLink other = new DirectedLink("n1", "n3");
     assertThat(detector.turnOf(ASK, 60, 400)).isEqualTo(1);
     assertThat(detector.turnOf(ASK.reversed(), 40, 401)).isEqualTo(2);
@@ -29,6 +31,30 @@ final class ElectionDetectorTest {
     assertThat(detector.turnOf(ASK, 61, 403)).as("n3 has not replied").isZero();
     assertThat(detector.turnOf(other.reversed(), 40, 404)).isZero();
     assertThat(detector.turnOf(other, 90, 405)).isEqualTo(3);
+  }
+
+  /** As in Figure 8, n4 has the winner's entries, so only n2 and n3 get them in batches. */
+  @Test
+  void aVoterBeyondTheQuorumDelaysNoTurn() {
+    assertThat(turnsOfFive(">2 >3 >4 <2 <3 >4 >2 >3 <4 <2 <3 >2 >3 <2 <3 >2 >3 <2 <3 >2"))
+        .isEqualTo("1 0 0 2 0 3 0 0 4 0 0 5 0 6 0 7 0 8 0 9");
+  }
+
+  @Test
+  void theRestOfABroadcastIsNoTurn() {
+    assertThat(turnsOfFive(">2 <2 >3 <3 >4 >2 >3 <2 <3 >4 >3")).isEqualTo("1 2 0 0 0 3 0 4 0 0 5");
+  }
+
+  /** {@code >2} is a message from the candidate n1 to n2, and {@code <2} is a reply. */
+  private static String turnsOfFive(String messages) {
+    ElectionDetector ofFive = new ElectionDetector(0, 500, 2);
+    StringJoiner turns = new StringJoiner(" ");
+    int bytes = 40;
+    for (String message : messages.split(" ", -1)) {
+      DirectedLink link = new DirectedLink("n1", "n" + message.charAt(1));
+      turns.add("" + ofFive.turnOf(message.startsWith(">") ? link : link.reversed(), bytes++, 400));
+    }
+    return turns.toString();
   }
 
   @Test
