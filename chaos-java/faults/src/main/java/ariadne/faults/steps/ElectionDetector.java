@@ -1,7 +1,9 @@
 package ariadne.faults.steps;
 
 import ariadne.faults.kinds.DirectedLink;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -17,6 +19,7 @@ final class ElectionDetector {
   private final long silenceMillis;
   private final Set<String> asked = new HashSet<>();
   private final Set<String> replied = new HashSet<>();
+  private final Map<String, Integer> repliesInElection = new HashMap<>();
   private final int minVoters;
   private long lastMillis;
   private String candidate = "";
@@ -46,6 +49,7 @@ final class ElectionDetector {
       asked.clear();
       asked.add(link.to());
       replied.clear();
+      repliesInElection.clear();
       return turn = 1;
     } else if (link.from().equals(candidate)) {
       return turnOfCandidate(link.to());
@@ -54,12 +58,19 @@ final class ElectionDetector {
       asked.clear();
       asked.addAll(Set.of(candidate, link.from()));
       replied.add(candidate);
+      repliesInElection.put(candidate, 1);
       candidate = link.to();
     }
-    if (!link.to().equals(candidate)) {
+    return link.to().equals(candidate) ? turnOfReply(link.from()) : 0;
+  }
+
+  /** A voter beyond the quorum may still be answering an earlier turn, which begins none. */
+  private int turnOfReply(String voter) {
+    int roundTrips = (turn + 1) / 2;
+    if (repliesInElection.merge(voter, 1, Integer::sum) < roundTrips) {
       return 0;
     }
-    replied.add(link.from());
+    replied.add(voter);
     return turn % 2 == 1 ? ++turn : 0;
   }
 

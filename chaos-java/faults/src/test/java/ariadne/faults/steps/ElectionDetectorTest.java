@@ -37,7 +37,13 @@ final class ElectionDetectorTest {
   @Test
   void aVoterBeyondTheQuorumDelaysNoTurn() {
     assertThat(turnsOfFive(">2 >3 >4 <2 <3 >4 >2 >3 <4 <2 <3 >2 >3 <2 <3 >2 >3 <2 <3 >2"))
-        .isEqualTo("1 0 0 2 0 3 0 0 4 0 0 5 0 6 0 7 0 8 0 9");
+        .isEqualTo("1 0 0 2 0 3 0 0 0 4 0 5 0 6 0 7 0 8 0 9");
+  }
+
+  @Test
+  void aLateVoteAcknowledgesNoAppend() {
+    assertThat(turnsOfFive(">2 >3 >4 <2 <3 >2 >3 >4 <4 <2 >2 <3 >3 <4 >4 <2 <3 >2"))
+        .isEqualTo("1 0 0 2 0 3 0 0 0 4 0 0 5 0 0 6 0 7");
   }
 
   @Test
