@@ -151,7 +151,8 @@ public record TestGaps(TestSpec plan, Set<FaultKind> injected) {
             || (client.isEmpty() ? plan.target().folder().property("client", "") : client)
                 .equals("command");
     if (plan.program().hasCostlyClients() && !isCommand) {
-      return Optional.of("duplicates (they need --workload log or append)");
+      String program = client.equals("etcd") ? ", with a client program" : "";
+      return Optional.of("duplicates (they need --workload log or append" + program + ")");
     }
     String request;
     if (client.equals("redis")) {

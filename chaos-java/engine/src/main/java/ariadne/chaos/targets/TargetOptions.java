@@ -344,7 +344,9 @@ public final class TargetOptions {
     boolean hasOwnClient =
         javaStore != null
             || client().equals(HttpOptions.COMMAND)
-            || !(http.isNamedBy(client()) || jdbc.isNamedBy(client()) || client().equals("redis"));
+            || !(http.isNamedBy(client())
+                || jdbc.isNamedBy(client())
+                || List.of("redis", EtcdClients.NAME).contains(client()));
     return new NodeIo(
         list == null ? LocalhostPorts.NONE : LocalhostPorts.parse(list),
         stdin.equals("yes"),

@@ -19,6 +19,7 @@ final class TestGapsTest {
     "--client command, true, register:appends with a working --append",
     "--client=command, true, register:appends with a working --append",
     "--client ./command, true, log or append",
+    "--client etcd, true, 'log or append, with a client program'",
     "--client redis, false, register:appends with Redis's APPEND",
     "--port 1, false, 'register:appends with a working --append, or Redis''s APPEND'"
   })
