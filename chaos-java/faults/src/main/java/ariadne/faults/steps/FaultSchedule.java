@@ -75,6 +75,13 @@ public record FaultSchedule(
         || steps.faults().stream().anyMatch(Fault::waitsForAWrite);
   }
 
+  /** Whether a step ends when a node replaces a file. */
+  public boolean watchesFiles() {
+    return steps.scenarios().stream()
+        .flatMap(scenario -> scenario.steps().stream())
+        .anyMatch(step -> step.end().trigger() == StepEnd.StepTrigger.REPLACE);
+  }
+
   /** Whether the disks must not be forced when the test begins. */
   public boolean needsYoungDisks() {
     return faults.stream().anyMatch(ScheduledFault::needsYoungDisks)

@@ -36,6 +36,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -94,7 +95,7 @@ final class LabLauncher {
       fetch(test);
       return work.run(TargetNodes.remoteLab(test));
     }
-    Set<FaultKind> kinds = test.faultKinds();
+    Set<FaultKind> kinds = neededKinds(test);
     fetchUpgrade(test);
     // The failover pace's own delays are no reason for proxies.
     boolean isPaced =
@@ -118,8 +119,17 @@ final class LabLauncher {
         || !target.program().io().ports().isEmpty();
   }
 
-  private static DataDisks disks(TestSpec test) {
-    Set<FaultKind> kinds = test.faultKinds();
+  /** The faults that the lab must be fit for. Only disks that can lose power see files replaced. */
+  private static Set<FaultKind> neededKinds(TestSpec test) {
+    Set<FaultKind> kinds = new HashSet<>(test.faultKinds());
+    if (!test.schedule().isEmpty() && test.readSchedule().watchesFiles()) {
+      kinds.add(FaultKind.POWER);
+    }
+    return kinds;
+  }
+
+  static DataDisks disks(TestSpec test) {
+    Set<FaultKind> kinds = neededKinds(test);
     // The failover pace only slows fsyncs, which works with gathered writes.
     return test.pacesFailovers() && kinds.contains(FaultKind.DISK)
         ? DataDisks.FAILING
